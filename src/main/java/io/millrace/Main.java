@@ -7,23 +7,23 @@ import io.millrace.cli.start.StartRequest;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.TypedArguments;
-import io.millrace.cluster.hazelcast.ReceivedObjects;
-import io.millrace.common.FileReasons;
+import io.millrace.cli.terminal.RawArguments;
+import io.millrace.cluster.hazelcast.DeserializationFilter;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.ListenException;
-import io.millrace.common.Quoted;
 import io.millrace.common.SystemClock;
-import io.millrace.common.text.LostBackslashes;
+import io.millrace.common.text.UnescapedPathCheck;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.ConfigException;
 import io.millrace.config.ConfigSources;
-import io.millrace.config.MisspeltVariables;
-import io.millrace.config.OpenPasswords;
+import io.millrace.config.ExposedPasswordCheck;
+import io.millrace.config.MisspelledVariables;
 import io.millrace.node.MillraceBroker;
 import io.millrace.node.NodeRestore;
 import io.millrace.node.SocketMemory;
-import io.millrace.node.address.NameLookups;
-import io.millrace.node.port.SafeListening;
+import io.millrace.node.address.DnsCacheTtl;
+import io.millrace.node.port.SecureListenerSetup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,14 +35,14 @@ public final class Main {
 
     public static void main(String[] args) {
         System.exit(new CommandRunner(Console.system(), Main::startNode, Main::restoreNode, SystemClock.INSTANCE)
-                .run(TypedArguments.of(args)));
+                .run(RawArguments.of(args)));
     }
 
     private static RunningNode startNode(StartRequest request) {
-        ReceivedObjects.filter(); // before anything can be received
-        NameLookups.repeatSoon(); // before any DNS lookup
+        DeserializationFilter.filter(); // before anything can be received
+        DnsCacheTtl.repeatSoon(); // before any DNS lookup
         SocketMemory.share(); // before any socket is opened
-        MisspeltVariables.remark(System.getenv()).ifPresent(Console.system()::note);
+        MisspelledVariables.remark(System.getenv()).ifPresent(Console.system()::note);
         try {
             return MillraceBroker.start(config(request), SystemClock.INSTANCE, Main::halt);
         } catch (ConfigException misconfigured) {
@@ -51,7 +51,7 @@ public final class Main {
         } catch (ListenException refused) {
             throw CommandFailure.failed(String.valueOf(refused.getMessage()), refused);
         } catch (IOException refused) {
-            throw CommandFailure.failed(Quoted.ended(FileReasons.of(refused)), refused);
+            throw CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(refused)), refused);
         }
     }
 
@@ -71,7 +71,7 @@ public final class Main {
             throw CommandFailure.usage(
                     String.valueOf(misconfigured.getMessage()).lines().toList());
         } catch (IOException unreadable) {
-            throw CommandFailure.failed(Quoted.ended(FileReasons.of(unreadable)), unreadable);
+            throw CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(unreadable)), unreadable);
         }
     }
 
@@ -85,8 +85,8 @@ public final class Main {
         Optional<Path> file = request.configFile();
         if (file.isPresent()) {
             sources.file(file.get());
-            LostBackslashes.remark(file.get()).ifPresent(Console.system()::note);
-            OpenPasswords.remark(file.get()).ifPresent(Console.system()::note);
+            UnescapedPathCheck.remark(file.get()).ifPresent(Console.system()::note);
+            ExposedPasswordCheck.remark(file.get()).ifPresent(Console.system()::note);
         }
         sources.environment(System.getenv());
         if (request.dev()) {
@@ -96,7 +96,8 @@ public final class Main {
             sources.set(setting.getKey(), setting.getValue());
         }
         if (request.listen().isPresent()) {
-            SafeListening listening = SafeListening.of(request.listen().get());
+            SecureListenerSetup listening =
+                    SecureListenerSetup.of(request.listen().get());
             for (Map.Entry<String, String> setting :
                     listening.prepare(sources.load(), SystemClock.INSTANCE).entrySet()) {
                 sources.set(setting.getKey(), setting.getValue());

@@ -4,7 +4,7 @@ import io.millrace.cluster.KafkaRecord;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordReader;
-import io.millrace.record.TornEnd;
+import io.millrace.record.TornWriteDetector;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,7 +109,7 @@ public record KafkaMetadataLog(Path directory, List<Path> snapshots, List<Path> 
 
     /** A crash may have torn the end of the last segment. */
     private static void requireTornEnd(Path segment) throws IOException, CorruptRecordException {
-        OptionalLong behind = TornEnd.offsetBehind(segment, offsetOf(segment));
+        OptionalLong behind = TornWriteDetector.offsetBehind(segment, offsetOf(segment));
         if (behind.isPresent()) {
             throw new CorruptRecordException(
                     "%s is corrupt before offset %d".formatted(segment.getFileName(), behind.getAsLong()));

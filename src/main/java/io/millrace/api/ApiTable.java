@@ -2,7 +2,7 @@ package io.millrace.api;
 
 import io.millrace.common.Invariants;
 import io.millrace.security.access.Access;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
 import java.util.EnumMap;
@@ -20,32 +20,32 @@ import org.apache.kafka.common.protocol.ApiMessage;
  */
 public final class ApiTable {
     private final Map<ApiKeys, Entry> entries;
-    private final AccessControl access;
-    private final ApiWatch watch;
+    private final AclAuthorizer access;
+    private final RequestObserver watch;
 
-    private ApiTable(Map<ApiKeys, Entry> entries, AccessControl access, ApiWatch watch) {
+    private ApiTable(Map<ApiKeys, Entry> entries, AclAuthorizer access, RequestObserver watch) {
         this.entries = entries;
         this.access = access;
         this.watch = watch;
     }
 
     /** Returns a copy of this table that authorizes requests with {@code control}. */
-    public ApiTable controlledBy(AccessControl control) {
+    public ApiTable controlledBy(AclAuthorizer control) {
         return new ApiTable(entries, control, watch);
     }
 
     /** Returns a copy of this table with an observer of all requests. */
-    public ApiTable watched(ApiWatch watch) {
+    public ApiTable watched(RequestObserver watch) {
         return new ApiTable(entries, access, watch);
     }
 
     /** Returns the request observer. */
-    public ApiWatch watch() {
+    public RequestObserver watch() {
         return watch;
     }
 
     /** Returns the authorizer. */
-    public AccessControl access() {
+    public AclAuthorizer access() {
         return access;
     }
 
@@ -70,18 +70,18 @@ public final class ApiTable {
         private final short minVersion;
         private final short maxVersion;
         private final ApiHandler<ApiMessage, ? extends ApiMessage> handler;
-        private final Need<ApiMessage> need;
+        private final RequiredPermission<ApiMessage> requiredPermission;
         private final BooleanSupplier offered;
 
         private Entry(
                 ApiKeys key,
                 int minVersion,
                 int maxVersion,
-                Need<ApiMessage> need,
+                RequiredPermission<ApiMessage> requiredPermission,
                 ApiHandler<ApiMessage, ? extends ApiMessage> handler,
                 BooleanSupplier offered) {
             this.offered = offered;
-            this.need = need;
+            this.requiredPermission = requiredPermission;
             this.key = key;
             this.minVersion = (short) minVersion;
             this.maxVersion = (short) maxVersion;
@@ -113,7 +113,7 @@ public final class ApiTable {
         /** Authorizes a decoded request and passes it to the handler. */
         public Future<? extends ApiMessage> handle(RequestContext context, ApiMessage request) {
             if (context.access() != Access.EVERYTHING) {
-                Optional<AccessRefused> missing = need.missing(context, request);
+                Optional<RequestDeniedException> missing = requiredPermission.missing(context, request);
                 if (missing.isPresent()) {
                     return Future.failedFuture(missing.get());
                 }
@@ -134,13 +134,17 @@ public final class ApiTable {
          */
         public <Q extends ApiMessage, R extends ApiMessage> Builder add(
                 ApiKeys key, int minVersion, int maxVersion, ApiHandler<Q, R> handler) {
-            return add(key, minVersion, maxVersion, Need.onCluster(Operation.CLUSTER_ACTION), handler);
+            return add(key, minVersion, maxVersion, RequiredPermission.onCluster(Operation.CLUSTER_ACTION), handler);
         }
 
         /** Registers a handler for callers that have the required permissions. */
         public <Q extends ApiMessage, R extends ApiMessage> Builder add(
-                ApiKeys key, int minVersion, int maxVersion, Need<Q> need, ApiHandler<Q, R> handler) {
-            return put(key, minVersion, maxVersion, need, handler, () -> true);
+                ApiKeys key,
+                int minVersion,
+                int maxVersion,
+                RequiredPermission<Q> requiredPermission,
+                ApiHandler<Q, R> handler) {
+            return put(key, minVersion, maxVersion, requiredPermission, handler, () -> true);
         }
 
         /**
@@ -153,16 +157,16 @@ public final class ApiTable {
                 ApiKeys key,
                 int minVersion,
                 int maxVersion,
-                Need<Q> need,
+                RequiredPermission<Q> requiredPermission,
                 ApiHandler<Q, R> handler) {
-            return put(key, minVersion, maxVersion, need, handler, offered);
+            return put(key, minVersion, maxVersion, requiredPermission, handler, offered);
         }
 
         private Builder put(
                 ApiKeys key,
                 int minVersion,
                 int maxVersion,
-                Need<? extends ApiMessage> need,
+                RequiredPermission<? extends ApiMessage> requiredPermission,
                 ApiHandler<? extends ApiMessage, ? extends ApiMessage> handler,
                 BooleanSupplier offered) {
             Invariants.check(!entries.containsKey(key), "%s is listed twice", key);
@@ -174,7 +178,9 @@ public final class ApiTable {
                     key,
                     minVersion,
                     maxVersion);
-            entries.put(key, new Entry(key, minVersion, maxVersion, eraseNeed(need), erase(handler), offered));
+            entries.put(
+                    key,
+                    new Entry(key, minVersion, maxVersion, eraseNeed(requiredPermission), erase(handler), offered));
             return this;
         }
 
@@ -188,18 +194,19 @@ public final class ApiTable {
                     key,
                     minVersion,
                     maxVersion,
-                    Need.nothing(),
-                    handlerOf.apply(new ApiTable(entries, AccessControl.OFF, ApiWatch.NONE)));
+                    RequiredPermission.nothing(),
+                    handlerOf.apply(new ApiTable(entries, AclAuthorizer.OFF, RequestObserver.NONE)));
         }
 
         /** Finishes the table; the builder must not be used afterwards. */
         public ApiTable build() {
-            return new ApiTable(entries, AccessControl.OFF, ApiWatch.NONE);
+            return new ApiTable(entries, AclAuthorizer.OFF, RequestObserver.NONE);
         }
 
         @SuppressWarnings("unchecked")
-        private static Need<ApiMessage> eraseNeed(Need<? extends ApiMessage> need) {
-            return (Need<ApiMessage>) need;
+        private static RequiredPermission<ApiMessage> eraseNeed(
+                RequiredPermission<? extends ApiMessage> requiredPermission) {
+            return (RequiredPermission<ApiMessage>) requiredPermission;
         }
 
         // Safe as long as each key is registered with a handler of its own message types, because the decoder creates

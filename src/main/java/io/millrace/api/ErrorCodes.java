@@ -1,7 +1,7 @@
 package io.millrace.api;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -17,11 +17,11 @@ public final class ErrorCodes {
     }
 
     /** Returns the code of an optional error; NONE if it is empty. */
-    public static Errors of(Optional<Refusal> refusal) {
+    public static Errors of(Optional<OperationError> refusal) {
         return refusal.map(made -> of(made.reason())).orElse(Errors.NONE);
     }
 
-    public static Errors of(Refusal.Reason reason) {
+    public static Errors of(OperationError.Reason reason) {
         return switch (reason) {
             case UNKNOWN_TOPIC_OR_PARTITION -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case UNKNOWN_TOPIC_ID -> Errors.UNKNOWN_TOPIC_ID;

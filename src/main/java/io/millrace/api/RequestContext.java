@@ -69,8 +69,8 @@ public interface RequestContext {
     }
 
     /** The connection's SASL exchange. */
-    default SaslDialog sasl() {
-        return SaslDialog.NONE;
+    default SaslExchange sasl() {
+        return SaslExchange.NONE;
     }
 
     /** The client's permissions. */
@@ -82,10 +82,10 @@ public interface RequestContext {
     }
 
     /** Returns the reason for denying a request for this single resource, if any. */
-    default Optional<AccessRefused> missing(Operation operation, ResourceKind kind, String name) {
+    default Optional<RequestDeniedException> missing(Operation operation, ResourceKind kind, String name) {
         return may(operation, kind, name)
                 ? Optional.empty()
-                : Optional.of(AccessRefused.of(this, operation, kind, name));
+                : Optional.of(RequestDeniedException.of(this, operation, kind, name));
     }
 
     /**

@@ -7,9 +7,9 @@ package io.millrace.audit;
  * @param requestId the ID of the first request that the event covers; empty if there is none
  * @param basis a description of the deciding ACL; empty if authorization is disabled
  */
-record AuditEvent(String uid, AuditedCaller who, Deed deed, String requestId, String basis, Span span) {
+record AuditEvent(String uid, AuditedCaller who, AuditAction deed, String requestId, String basis, Span span) {
     AuditEvent {
-        requestId = Deed.cut(requestId);
+        requestId = AuditAction.cut(requestId);
     }
 
     /**

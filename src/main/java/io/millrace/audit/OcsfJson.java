@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.millrace.audit.Activity.EventClass;
-import io.millrace.audit.Ending.Result;
+import io.millrace.audit.AuditOutcome.Result;
 import io.millrace.security.access.Caller;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -59,32 +59,35 @@ record OcsfJson(int nodeId, String version) {
     private static void writeKind(JsonGenerator json, AuditEvent event) throws IOException {
         Activity activity = event.deed().api().activity();
         EventClass eventClass = activity.eventClass();
-        Ending ending = event.deed().ending();
-        boolean done = ending.result() == Result.DONE;
+        AuditOutcome auditOutcome = event.deed().ending();
+        boolean done = auditOutcome.result() == Result.DONE;
         json.writeNumberField("category_uid", eventClass.category());
         json.writeNumberField("class_uid", eventClass.uid());
         json.writeStringField("class_name", eventClass.title());
         json.writeNumberField("activity_id", activity.id());
         json.writeStringField("activity_name", activity.title());
         json.writeNumberField("type_uid", eventClass.uid() * TYPE_FACTOR + activity.id());
-        json.writeNumberField("severity_id", done ? INFORMATIONAL : ending.isRefusal() ? MEDIUM : LOW);
+        json.writeNumberField("severity_id", done ? INFORMATIONAL : auditOutcome.isRefusal() ? MEDIUM : LOW);
         json.writeNumberField("status_id", done ? SUCCESS : FAILURE);
         json.writeStringField("status", done ? "Success" : "Failure");
-        if (!ending.code().isEmpty()) {
-            json.writeStringField("status_code", ending.code());
+        if (!auditOutcome.code().isEmpty()) {
+            json.writeStringField("status_code", auditOutcome.code());
         }
         json.writeStringField("message", message(event));
     }
 
     /** Returns a human-readable summary. */
     private static String message(AuditEvent event) {
-        Deed deed = event.deed();
+        AuditAction auditAction = event.deed();
         String who = event.who().caller().principal();
-        String what = deed.api().activity().eventClass() == EventClass.AUTHENTICATION
-                ? deed.api().activity().title() + " with " + deed.api().name()
-                : deed.api().name()
-                        + (deed.name().isEmpty() ? "" : " " + deed.api().target() + " " + deed.name());
-        return switch (deed.ending().result()) {
+        String what = auditAction.api().activity().eventClass() == EventClass.AUTHENTICATION
+                ? auditAction.api().activity().title() + " with "
+                        + auditAction.api().name()
+                : auditAction.api().name()
+                        + (auditAction.name().isEmpty()
+                                ? ""
+                                : " " + auditAction.api().target() + " " + auditAction.name());
+        return switch (auditAction.ending().result()) {
             case DONE -> who + ": " + what;
             case FAILED -> who + ": " + what + " failed";
             case REFUSED -> who + ": " + what + " was denied";
@@ -119,12 +122,12 @@ record OcsfJson(int nodeId, String version) {
         writeActor(json, event);
         writeWay(json, event.who());
         writeApi(json, event);
-        Deed deed = event.deed();
-        if (!deed.name().isEmpty()) {
+        AuditAction auditAction = event.deed();
+        if (!auditAction.name().isEmpty()) {
             json.writeArrayFieldStart("resources");
             json.writeStartObject();
-            json.writeStringField("type", deed.api().target());
-            json.writeStringField("name", deed.name());
+            json.writeStringField("type", auditAction.api().target());
+            json.writeStringField("name", auditAction.name());
             json.writeEndObject();
             json.writeEndArray();
         }

@@ -27,7 +27,7 @@ public record ClusterImage(
         DynamicConfigs dynamicConfigs,
         SecurityImage security,
         MirrorImage mirrors,
-        Map<TierKey, TierMark> tiers) {
+        Map<TieredPartitionId, RemoteLogRange> tiers) {
     /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
     public static final int CLUSTER_DEFAULT = -1;
 
@@ -75,8 +75,8 @@ public record ClusterImage(
                         version,
                         controllerId,
                         brokers,
-                        new SeenTopics<>(topicsByName, access),
-                        new SeenTopics<>(topicsById, access),
+                        new AuthorizedTopics<>(topicsByName, access),
+                        new AuthorizedTopics<>(topicsById, access),
                         dynamicConfigs,
                         security,
                         MirrorImage.NONE,
@@ -112,8 +112,8 @@ public record ClusterImage(
     }
 
     /** Returns what the partition has in remote storage. */
-    public Optional<TierMark> tier(TopicId topicId, int partition) {
-        return Optional.ofNullable(tiers.get(new TierKey(topicId, partition)));
+    public Optional<RemoteLogRange> tier(TopicId topicId, int partition) {
+        return Optional.ofNullable(tiers.get(new TieredPartitionId(topicId, partition)));
     }
 
     public Optional<TopicRegistration> topic(String name) {

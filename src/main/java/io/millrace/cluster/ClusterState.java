@@ -29,11 +29,11 @@ import io.millrace.common.TopicId;
 import io.millrace.quota.ClientQuotas;
 import io.millrace.quota.QuotaEntity;
 import io.millrace.quota.QuotaKind;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.delegation.DelegationTokens;
-import io.millrace.security.login.EndedSessions;
+import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.Users;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,10 +59,10 @@ public record ClusterState(
         int controllerEpoch,
         Map<TopicId, Set<Integer>> deletedTopics,
         long nextProducerId,
-        KafkaLegacy legacy,
+        ImportedKafkaMetadata legacy,
         int level,
         boolean journalsElect,
-        Map<TopicId, ShelvedTopic> shelved) {
+        Map<TopicId, SoftDeletedTopic> shelved) {
     public ClusterState {
         deletedTopics = Map.copyOf(deletedTopics);
         shelved = Map.copyOf(shelved);
@@ -74,7 +74,7 @@ public record ClusterState(
             int controllerEpoch,
             Map<TopicId, Set<Integer>> deletedTopics,
             long nextProducerId,
-            KafkaLegacy legacy,
+            ImportedKafkaMetadata legacy,
             int level,
             boolean journalsElect) {
         this(image, controllerEpoch, deletedTopics, nextProducerId, legacy, level, journalsElect, Map.of());
@@ -94,14 +94,14 @@ public record ClusterState(
                 0,
                 Map.of(),
                 0,
-                KafkaLegacy.NONE,
+                ImportedKafkaMetadata.NONE,
                 0,
                 false);
     }
 
     /** Returns the state after one commit: applies all changes in order and increments the version. */
     public ClusterState apply(List<MetadataChange> changes) {
-        ClusterStateDraft draft = new ClusterStateDraft(this);
+        ClusterStateBuilder draft = new ClusterStateBuilder(this);
         changes.forEach(draft::apply);
         return draft.finish(image.version() + 1);
     }
@@ -125,7 +125,7 @@ public record ClusterState(
 
     /** Returns this state with another version, for metadata logs that start with a snapshot. */
     public ClusterState at(long version) {
-        return new ClusterStateDraft(this).finish(version);
+        return new ClusterStateBuilder(this).finish(version);
     }
 
     /** Returns the changes that rebuild this state from an empty one. */
@@ -146,26 +146,26 @@ public record ClusterState(
         deletedTopics.forEach((id, holders) ->
                 changes.add(new TopicDeleted(id, holders.stream().sorted().toList())));
         changes.add(new ProducerIdsClaimed(nextProducerId));
-        if (!legacy.equals(KafkaLegacy.NONE)) {
+        if (!legacy.equals(ImportedKafkaMetadata.NONE)) {
             changes.add(new KafkaTakenOver(legacy));
         }
         Users users = image.security().users();
         if (!users.secret().isEmpty()) {
             changes.add(new SecretShared(Secret.of(users.secret())));
         }
-        LegacyUsers.gone(legacy, users).forEach(user -> changes.add(new UserChanged(user, List.of())));
+        ImportedUsers.gone(legacy, users).forEach(user -> changes.add(new UserChanged(user, List.of())));
         users.credentials().forEach((user, credentials) -> changes.add(new UserChanged(user, credentials)));
-        if (!users.ended().equals(EndedSessions.NONE)) {
+        if (!users.ended().equals(RevokedSessions.NONE)) {
             changes.add(new SessionsEnded(users.ended()));
         }
-        changes.addAll(rulesSince(LegacyRules.of(legacy)));
+        changes.addAll(rulesSince(ImportedAcls.of(legacy)));
         image.security()
                 .rules()
                 .roles()
                 .members()
                 .forEach((role, members) -> changes.add(new RoleChanged(role, members)));
-        changes.addAll(quotasSince(LegacyQuotas.of(legacy)));
-        changes.addAll(tokensSince(LegacyTokens.of(legacy)));
+        changes.addAll(quotasSince(ImportedQuotas.of(legacy)));
+        changes.addAll(tokensSince(ImportedTokens.of(legacy)));
         image.mirrors().links().values().forEach(link -> changes.add(new MirrorLinked(link)));
         image.mirrors().topics().forEach((topic, as) -> changes.add(new MirrorTopicChanged(topic, as)));
         image.tiers()
@@ -218,8 +218,8 @@ public record ClusterState(
      * Returns the changes to ACLs relative to those imported from Kafka. If there are none, older versions can still
      * read the snapshot.
      */
-    private List<MetadataChange> rulesSince(Map<ResourcePattern, List<AccessRule>> before) {
-        Map<ResourcePattern, List<AccessRule>> now = image.security().rules().byPattern();
+    private List<MetadataChange> rulesSince(Map<ResourcePattern, List<AclEntry>> before) {
+        Map<ResourcePattern, List<AclEntry>> now = image.security().rules().byPattern();
         List<MetadataChange> changes = new ArrayList<>();
         before.keySet().stream()
                 .filter(pattern -> !now.containsKey(pattern))

@@ -4,10 +4,10 @@ import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.quota.QuotaEntity;
 import io.millrace.quota.QuotaKind;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.delegation.DelegationToken;
-import io.millrace.security.login.EndedSessions;
+import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +110,7 @@ public sealed interface MetadataChange {
     record ControllerElected(int nodeId, int controllerEpoch) implements MetadataChange {}
 
     /** Replaces the ACLs of a resource pattern. The list may be empty. */
-    record AccessRuled(ResourcePattern pattern, List<AccessRule> rules) implements MetadataChange {
+    record AccessRuled(ResourcePattern pattern, List<AclEntry> rules) implements MetadataChange {
         public AccessRuled {
             rules = List.copyOf(rules);
         }
@@ -122,7 +122,7 @@ public sealed interface MetadataChange {
     }
 
     /** Replaces the metadata imported from Kafka that has no dedicated representation. */
-    record KafkaTakenOver(KafkaLegacy legacy) implements MetadataChange {
+    record KafkaTakenOver(ImportedKafkaMetadata legacy) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.KAFKA_TAKEN_OVER;
@@ -142,7 +142,7 @@ public sealed interface MetadataChange {
     }
 
     /** Replaces the set of browser sessions that were revoked before their expiry. */
-    record SessionsEnded(EndedSessions ended) implements MetadataChange {}
+    record SessionsEnded(RevokedSessions ended) implements MetadataChange {}
 
     /** Replaces the users and groups that have a role. An empty set deletes the role. */
     record RoleChanged(String role, Set<String> members) implements MetadataChange {
@@ -211,7 +211,7 @@ public sealed interface MetadataChange {
     }
 
     /** Sets what a partition has in remote storage; {@code mark} is empty if it has nothing. */
-    record TierChanged(TopicId topicId, int partition, Optional<TierMark> mark) implements MetadataChange {
+    record TierChanged(TopicId topicId, int partition, Optional<RemoteLogRange> mark) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.TIER;
@@ -219,7 +219,7 @@ public sealed interface MetadataChange {
     }
 
     /** Marks a deleted topic as restorable; {@code as} is empty once it has been restored or no longer can be. */
-    record TopicShelved(TopicId topicId, Optional<ShelvedTopic> as) implements MetadataChange {
+    record TopicShelved(TopicId topicId, Optional<SoftDeletedTopic> as) implements MetadataChange {
         @Override
         public ChangeKind kind() {
             return ChangeKind.SHELVED_TOPIC;

@@ -1,6 +1,6 @@
 package io.millrace.cluster;
 
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -12,7 +12,7 @@ import java.util.Set;
  * @param syncsAcls whether ACLs that are created or deleted at the source are created or deleted here
  * @param sourceAcls the source's ACLs at the last sync, used to detect those revoked since
  */
-public record MirrorOptions(boolean paused, long maxBytesPerSecond, boolean syncsAcls, Set<AccessRule> sourceAcls) {
+public record MirrorOptions(boolean paused, long maxBytesPerSecond, boolean syncsAcls, Set<AclEntry> sourceAcls) {
     public static final long UNTHROTTLED = 0;
 
     public static final MirrorOptions DEFAULT = new MirrorOptions(false, UNTHROTTLED, false, Set.of());
@@ -29,7 +29,7 @@ public record MirrorOptions(boolean paused, long maxBytesPerSecond, boolean sync
         return new MirrorOptions(paused, bytesPerSecond, syncsAcls, sourceAcls);
     }
 
-    public MirrorOptions withAcls(Set<AccessRule> acls) {
+    public MirrorOptions withAcls(Set<AclEntry> acls) {
         return new MirrorOptions(paused, maxBytesPerSecond, true, acls);
     }
 
@@ -42,7 +42,7 @@ public record MirrorOptions(boolean paused, long maxBytesPerSecond, boolean sync
      * kept.
      */
     public MirrorOptions mergedWith(MirrorOptions requested) {
-        Set<AccessRule> acls = new HashSet<>(sourceAcls);
+        Set<AclEntry> acls = new HashSet<>(sourceAcls);
         acls.addAll(requested.sourceAcls);
         return new MirrorOptions(
                 paused,

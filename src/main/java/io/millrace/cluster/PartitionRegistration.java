@@ -1,7 +1,7 @@
 package io.millrace.cluster;
 
 import io.millrace.common.Invariants;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,11 +55,11 @@ public record PartitionRegistration(
     }
 
     /** Returns the error for a partition without a leader; empty if it has one. */
-    public Optional<Refusal> withoutLeader(String topic) {
+    public Optional<OperationError> withoutLeader(String topic) {
         return hasLeader()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
-                        Refusal.Reason.LEADER_NOT_AVAILABLE,
+                : Optional.of(new OperationError(
+                        OperationError.Reason.LEADER_NOT_AVAILABLE,
                         topic + "-" + partition + " has had no leader since leader epoch " + leaderEpoch
                                 + ": none of its in-sync replicas " + isr
                                 + " is available; start one of these brokers"));

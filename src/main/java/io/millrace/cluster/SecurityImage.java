@@ -1,7 +1,7 @@
 package io.millrace.cluster;
 
 import io.millrace.quota.ClientQuotas;
-import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.AclSet;
 import io.millrace.security.delegation.DelegationTokens;
 import io.millrace.security.login.Users;
 
@@ -13,9 +13,9 @@ import io.millrace.security.login.Users;
  * @param quotas the client quotas
  * @param tokens the delegation tokens, with which applications authenticate on behalf of users
  */
-public record SecurityImage(Users users, AccessRules rules, ClientQuotas quotas, DelegationTokens tokens) {
+public record SecurityImage(Users users, AclSet rules, ClientQuotas quotas, DelegationTokens tokens) {
     public static final SecurityImage NONE =
-            new SecurityImage(Users.NONE, AccessRules.NONE, ClientQuotas.NONE, DelegationTokens.NONE);
+            new SecurityImage(Users.NONE, AclSet.NONE, ClientQuotas.NONE, DelegationTokens.NONE);
 
     /** Returns whether the image holds any credentials. */
     public boolean hasLogins() {
@@ -26,7 +26,7 @@ public record SecurityImage(Users users, AccessRules rules, ClientQuotas quotas,
         return new SecurityImage(changed, rules, quotas, tokens);
     }
 
-    SecurityImage with(AccessRules changed) {
+    SecurityImage with(AclSet changed) {
         return new SecurityImage(users, changed, quotas, tokens);
     }
 

@@ -3,7 +3,7 @@ package io.millrace.common;
 import java.util.function.Function;
 
 /**
- * The result of an operation: a value or a {@link Refusal}. Expected failures are returned this way; exceptions are
+ * The result of an operation: a value or a {@link OperationError}. Expected failures are returned this way; exceptions are
  * reserved for invariant violations and I/O errors. Immutable.
  */
 public sealed interface Outcome<T> {
@@ -11,14 +11,14 @@ public sealed interface Outcome<T> {
     record Done<T>(T value) implements Outcome<T> {}
 
     /** The operation was rejected or failed. */
-    record Refused<T>(Refusal refusal) implements Outcome<T> {}
+    record Refused<T>(OperationError refusal) implements Outcome<T> {}
 
     static <T> Outcome<T> done(T value) {
         return new Done<>(value);
     }
 
-    static <T> Outcome<T> refused(Refusal.Reason reason, String message) {
-        return new Refused<>(new Refusal(reason, message));
+    static <T> Outcome<T> refused(OperationError.Reason reason, String message) {
+        return new Refused<>(new OperationError(reason, message));
     }
 
     /** Converts the value. An error is passed through unchanged. */

@@ -85,7 +85,7 @@ public final class BrokerConfig {
 
     /** Returns a log message about Kafka broker configs that are set but ignored, or empty if there are none. */
     public Optional<String> withoutEffect() {
-        return new KafkaSettings(layers.fixed()).line();
+        return new IgnoredKafkaConfigs(layers.fixed()).line();
     }
 
     /** Returns a log message about values that appear to end in a comment, or empty if there are none. */

@@ -1,8 +1,8 @@
 package io.millrace.config;
 
-import io.millrace.common.FileReasons;
-import io.millrace.common.text.Blanks;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.text.PropertiesFile;
+import io.millrace.common.text.Whitespace;
 import io.millrace.config.key.ConfigKey;
 import io.millrace.config.key.ConfigTable;
 import io.millrace.config.key.ConfigType;
@@ -54,7 +54,8 @@ public final class ConfigSources {
             throw new ConfigException("The config file " + path.toAbsolutePath() + " does not exist.", missing);
         } catch (IOException unreadable) {
             throw new ConfigException(
-                    "Cannot read the config file " + path.toAbsolutePath() + ": " + FileReasons.of(unreadable) + ".",
+                    "Cannot read the config file " + path.toAbsolutePath() + ": " + FileErrorMessages.of(unreadable)
+                            + ".",
                     unreadable);
         }
         for (String name : KafkaSynonyms.first(values.keySet())) {
@@ -139,7 +140,7 @@ public final class ConfigSources {
 
     /** Adds one config from the command line. */
     public ConfigSources set(String name, String value) throws ConfigException {
-        String typed = Blanks.strip(name);
+        String typed = Whitespace.strip(name);
         if (!accepted(typed, value, "--set")) {
             throw new ConfigException(ConfigTable.BROKER.unknown(typed) + " (--set)");
         }
@@ -160,7 +161,7 @@ public final class ConfigSources {
                     .complaint(name, assignment.value())
                     .ifPresent(complaint -> complaints.add(complaint + " (" + assignment.origin() + ")"));
         });
-        KafkaSettings kafka = new KafkaSettings(withoutEffect);
+        IgnoredKafkaConfigs kafka = new IgnoredKafkaConfigs(withoutEffect);
         complaints.addAll(kafka.complaints());
         if (complaints.isEmpty()) {
             Map<String, String> all = kafka.withoutControllers(values);
@@ -191,11 +192,11 @@ public final class ConfigSources {
             return false;
         }
         try {
-            String text = Files.readString(Path.of(Blanks.strip(file))).replaceFirst("\\r?\\n\\z", "");
+            String text = Files.readString(Path.of(Whitespace.strip(file))).replaceFirst("\\r?\\n\\z", "");
             assignments.put(secret, new Assignment(text, origin + ", as " + name));
         } catch (IOException missing) {
-            unreadable.add("Cannot read the file specified by " + name + ": " + FileReasons.of(missing) + ". (" + origin
-                    + ")");
+            unreadable.add("Cannot read the file specified by " + name + ": " + FileErrorMessages.of(missing) + ". ("
+                    + origin + ")");
         }
         return true;
     }

@@ -1,6 +1,6 @@
 package io.millrace.config;
 
-import io.millrace.common.text.Blanks;
+import io.millrace.common.text.Whitespace;
 import io.millrace.config.key.ConfigKey;
 import io.millrace.config.key.ConfigType;
 import java.util.Arrays;
@@ -19,10 +19,10 @@ final class Quotes {
         if (key.filter(one -> one.type() == ConfigType.PASSWORD).isPresent()) {
             return value;
         }
-        String whole = without(Blanks.strip(value));
+        String whole = without(Whitespace.strip(value));
         return key.filter(one -> one.type() == ConfigType.LIST).isPresent() && hasAny(whole)
                 ? Arrays.stream(whole.split(",", -1))
-                        .map(entry -> without(Blanks.strip(entry)))
+                        .map(entry -> without(Whitespace.strip(entry)))
                         .collect(Collectors.joining(","))
                 : whole;
     }
@@ -37,6 +37,6 @@ final class Quotes {
                 && (value.charAt(0) == '"' || value.charAt(0) == '\'')
                 && value.charAt(0) == value.charAt(last)
                 && value.indexOf(value.charAt(0), 1) == last;
-        return quoted ? Blanks.strip(value.substring(1, last)) : value;
+        return quoted ? Whitespace.strip(value.substring(1, last)) : value;
     }
 }

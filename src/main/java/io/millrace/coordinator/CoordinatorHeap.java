@@ -1,7 +1,7 @@
 package io.millrace.coordinator;
 
 import io.millrace.common.Clock;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.memory.HeapAccount;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
@@ -97,7 +97,7 @@ public final class CoordinatorHeap {
     }
 
     /** Returns the error and also logs it, at a limited rate, because many responses have no error message field. */
-    Refusal reject(Refusal.Reason reason, String action) {
+    OperationError reject(OperationError.Reason reason, String action) {
         double factor = failoverFactor;
         String message = account.reject(action) + " The last " + reservedPercent
                 + "% of the limit is reserved for existing clients."
@@ -112,6 +112,6 @@ public final class CoordinatorHeap {
         if (nowMs - lastMs >= LOG_INTERVAL_MS && loggedMs.compareAndSet(lastMs, nowMs)) {
             log.warn("{} ({} requests rejected so far)", message, account.rejections());
         }
-        return new Refusal(reason, message);
+        return new OperationError(reason, message);
     }
 }

@@ -11,7 +11,8 @@ import java.util.List;
  * @param timers the timer changes, in order
  * @param effects the side effects to run, in order, once everything applied so far is committed
  */
-public record Decision<E>(List<E> events, List<Answer<?>> answers, List<TimerChange> timers, List<Effect> effects) {
+public record Decision<E>(
+        List<E> events, List<CommandResponse<?>> answers, List<TimerChange> timers, List<Effect> effects) {
     public Decision {
         events = List.copyOf(events);
         answers = List.copyOf(answers);

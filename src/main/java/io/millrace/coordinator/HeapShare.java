@@ -1,7 +1,7 @@
 package io.millrace.coordinator;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.coordinator.CoordinatorHeap.Growth;
 
 /** The part of a {@link CoordinatorHeap} that one owner of state holds. Confined to that owner. */
@@ -52,7 +52,7 @@ public final class HeapShare {
      * @param action what was rejected, to follow "Cannot"
      */
     @CanIgnoreReturnValue
-    public Refusal reject(Refusal.Reason reason, String action) {
+    public OperationError reject(OperationError.Reason reason, String action) {
         return heap.reject(reason, action);
     }
 }

@@ -4,9 +4,9 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.ConfigOperation;
 import io.millrace.cluster.controller.CreateTopic;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.DeadLetterConfig;
 import io.millrace.config.GroupOverrides;
 import io.millrace.service.metadata.ConfigService;
@@ -87,6 +87,6 @@ public final class DeadLetterTopics {
     }
 
     private static Future<Outcome<TopicRegistration>> refused(String sentence) {
-        return Future.succeededFuture(new Outcome.Refused<>(new Refusal(Reason.TOPIC_NOT_ALLOWED, sentence)));
+        return Future.succeededFuture(new Outcome.Refused<>(new OperationError(Reason.TOPIC_NOT_ALLOWED, sentence)));
     }
 }

@@ -3,7 +3,7 @@ package io.millrace.http;
 import io.vertx.core.Future;
 
 /**
- * Handles the requests of one route. Called on any event loop; may throw {@link RequestRefused} while parsing the
+ * Handles the requests of one route. Called on any event loop; may throw {@link RequestRejectedException} while parsing the
  * request.
  */
 @FunctionalInterface

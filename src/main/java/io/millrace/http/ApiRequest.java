@@ -23,7 +23,7 @@ public record ApiRequest(
         Map<String, String> query,
         Map<String, String> headers,
         Buffer body,
-        Rights rights) {
+        CallerPermissions rights) {
     /** The header with the request's unique ID, set for routes that track response delivery. */
     public static final String EXCHANGE = "exchange";
 
@@ -41,11 +41,11 @@ public record ApiRequest(
             Map<String, String> query,
             Map<String, String> headers,
             Buffer body) {
-        this(method, target, path, query, headers, body, Rights.OF_NODE);
+        this(method, target, path, query, headers, body, CallerPermissions.OF_NODE);
     }
 
     /** Returns a copy with the given caller. */
-    public ApiRequest by(Rights caller) {
+    public ApiRequest by(CallerPermissions caller) {
         return new ApiRequest(method, target, path, query, headers, body, caller);
     }
 
@@ -74,7 +74,7 @@ public record ApiRequest(
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException notANumber) {
-            throw new RequestRefused(notFound, "'" + text + "' in " + target + " must be a number.");
+            throw new RequestRejectedException(notFound, "'" + text + "' in " + target + " must be a number.");
         }
     }
 
@@ -109,8 +109,8 @@ public record ApiRequest(
     }
 
     /** Returns the error format that the client expects. */
-    public Dialect dialect() {
-        return Dialect.valueOf(headers.getOrDefault("dialect", Dialect.PROBLEM.name()));
+    public ErrorFormat dialect() {
+        return ErrorFormat.valueOf(headers.getOrDefault("dialect", ErrorFormat.PROBLEM.name()));
     }
 
     /** Returns the fields of the body, which must be a single JSON object. */

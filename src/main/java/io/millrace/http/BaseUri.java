@@ -44,7 +44,7 @@ public final class BaseUri {
         }
         Integer port = PORTS.get(scheme.get());
         if (port == null) {
-            throw new RequestRefused(ProblemCode.BAD_REQUEST, scheme.get() + " is not a valid schema/proto.");
+            throw new RequestRejectedException(ProblemCode.BAD_REQUEST, scheme.get() + " is not a valid schema/proto.");
         }
         return scheme.get() + "://" + (WITH_PORT.matcher(host.get()).matches() ? host.get() : host.get() + ":" + port);
     }

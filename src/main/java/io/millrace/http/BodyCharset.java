@@ -24,7 +24,7 @@ public final class BodyCharset {
         try {
             return Optional.of(Charset.forName(found.group(1)));
         } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNSUPPORTED_MEDIA_TYPE,
                     "Unsupported charset '" + found.group(1) + "' in the Content-Type header. Send the body in UTF-8.");
         }

@@ -17,13 +17,13 @@ public sealed interface Endpoint permits Route, StreamRoute {
     /** Returns the path in OpenAPI syntax. */
     String path();
 
-    Needs needs();
+    RequiredPermissions needs();
 
     /**
      * Returns the permissions that every request needs, with {@code {topic}} as a placeholder for the topic name. Fails
      * if a requirement refers to a parameter that the path lacks.
      */
-    default List<Right> rights() {
+    default List<RoutePermission> rights() {
         Map<String, String> parameters = new HashMap<>();
         Matcher matcher = PARAMETER.matcher(path());
         while (matcher.find()) {

@@ -107,11 +107,11 @@ public final class HttpMemory {
     /**
      * Reserves bytes until the work completes.
      *
-     * @throws RequestRefused if not enough memory is available
+     * @throws RequestRejectedException if not enough memory is available
      */
     public <T> Future<T> during(long bytes, Supplier<Future<T>> work) {
         if (bytes > 2 * SMALL_BYTES && !fitsOutput(outputBytes.get(), bytes, maxBytes / RESPONSES_DIVISOR)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     unreadResponses()); // Fail early instead of doing the work for a response that cannot be sent.
         }
         requireTaken(bytes);
@@ -121,11 +121,11 @@ public final class HttpMemory {
     /**
      * Reserves bytes.
      *
-     * @throws RequestRefused if not enough memory is available
+     * @throws RequestRejectedException if not enough memory is available
      */
     public void requireTaken(long bytes) {
         if (!take(bytes)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.OUT_OF_MEMORY,
                     "In-flight requests have reached the http.max.buffered.bytes limit. Retry shortly.");
         }

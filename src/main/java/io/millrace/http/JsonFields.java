@@ -38,13 +38,13 @@ public final class JsonFields {
         try {
             value = Json.decodeValue(body);
         } catch (DecodeException malformed) {
-            throw new RequestRefused(
-                    ProblemCode.BAD_JSON, "The request body is not valid JSON: " + JsonComplaint.of(malformed) + ".");
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_JSON, "The request body is not valid JSON: " + JsonSyntaxError.of(malformed) + ".");
         }
         if (value instanceof JsonObject object) {
             return new JsonFields(object, "the request body");
         }
-        throw new RequestRefused(ProblemCode.BAD_JSON, "The request body must be a JSON object.");
+        throw new RequestRejectedException(ProblemCode.BAD_JSON, "The request body must be a JSON object.");
     }
 
     /** Returns the whole object, for parsing elsewhere. */
@@ -191,7 +191,7 @@ public final class JsonFields {
     public void end() {
         for (String name : object.fieldNames()) {
             if (!read.contains(name)) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.UNKNOWN_FIELD,
                         "Unknown field '" + name + "' in " + where + ". Valid fields: "
                                 + String.join(", ", new TreeSet<>(read)) + ".");
@@ -217,19 +217,19 @@ public final class JsonFields {
     }
 
     /** Also reports unknown fields, because one of them may be a misspelling of the missing one. */
-    private RequestRefused missing(String name) {
+    private RequestRejectedException missing(String name) {
         String others = object.fieldNames().stream()
                 .filter(other -> !read.contains(other))
                 .map(other -> "'" + other + "'")
                 .collect(Collectors.joining(", "));
-        return new RequestRefused(
+        return new RequestRejectedException(
                 ProblemCode.UNPROCESSABLE,
                 "The field '" + name + "' is missing from " + where
                         + (others.isEmpty() ? "." : ", which contains " + others + "."));
     }
 
-    private RequestRefused wrong(String name, String expected) {
-        return new RequestRefused(
+    private RequestRejectedException wrong(String name, String expected) {
+        return new RequestRejectedException(
                 ProblemCode.UNPROCESSABLE, "The field '" + name + "' in " + where + " must be " + expected + ".");
     }
 }

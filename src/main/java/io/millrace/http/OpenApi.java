@@ -18,10 +18,10 @@ public final class OpenApi {
     public static RouteTable describing(RouteTable.Builder routes, String version) {
         JsonObject[] document = {new JsonObject()};
         ApiHandler handler = request -> Future.succeededFuture(ApiReply.json(behindGateway(document[0], request)));
-        routes.get("/openapi.json", Needs.NOTHING, handler)
-                .get("/openapi", Needs.NOTHING, handler)
+        routes.get("/openapi.json", RequiredPermissions.NOTHING, handler)
+                .get("/openapi", RequiredPermissions.NOTHING, handler)
                 .as("openapi")
-                .get("/openapi/v3", Needs.NOTHING, handler)
+                .get("/openapi/v3", RequiredPermissions.NOTHING, handler)
                 .as("openapiv3");
         RouteTable table = routes.build();
         document[0] = document(table, version);

@@ -36,12 +36,12 @@ public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
 
     /** Returns this problem as a response. */
     public ApiReply toReply() {
-        return toReply(Dialect.PROBLEM);
+        return toReply(ErrorFormat.PROBLEM);
     }
 
     /** Returns this problem as a response in the given error format. */
-    public ApiReply toReply(Dialect dialect) {
-        String body = switch (dialect) {
+    public ApiReply toReply(ErrorFormat errorFormat) {
+        String body = switch (errorFormat) {
             case PROBLEM -> toJson().encode();
             case CONFLUENT -> ProxyErrors.confluent(this).encode();
             case STRIMZI -> ProxyErrors.strimzi(this).encode();
@@ -51,20 +51,20 @@ public record Problem(ProblemCode code, String detail, List<String> inStrimzi) {
                         .put("message", detail)
                         .encode();
             case ICEBERG -> IcebergErrors.of(this).encode();
-            case STORE -> StoreErrors.of(this);
+            case STORE -> S3ErrorResponses.of(this);
         };
-        String mediaType = switch (dialect) {
+        String mediaType = switch (errorFormat) {
             case PROBLEM -> MEDIA_TYPE;
             case CONFLUENT, STRIMZI -> MediaTypes.KAFKA_V2;
             case REGISTRY -> MediaTypes.SCHEMA_REGISTRY;
             case ICEBERG -> ApiReply.JSON;
             case STORE -> "application/xml";
         };
-        return ApiReply.of(ProxyErrors.status(this, dialect), mediaType, Buffer.buffer(body));
+        return ApiReply.of(ProxyErrors.status(this, errorFormat), mediaType, Buffer.buffer(body));
     }
 
     /** Returns this problem's error code in the given format. */
-    public int codeIn(Dialect dialect) {
-        return ProxyErrors.code(this, dialect);
+    public int codeIn(ErrorFormat errorFormat) {
+        return ProxyErrors.code(this, errorFormat);
     }
 }

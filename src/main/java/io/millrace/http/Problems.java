@@ -1,21 +1,21 @@
 package io.millrace.http;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import java.util.Optional;
 
 /** Maps service errors to HTTP problems. This is the only place that does so. */
 public final class Problems {
     private Problems() {}
 
-    public static Problem of(Refusal refusal) {
-        return new Problem(code(refusal.reason()), refusal.message());
+    public static Problem of(OperationError operationError) {
+        return new Problem(code(operationError.reason()), operationError.message());
     }
 
     /** Throws the error, if present. The resource's caller turns it into a response. */
-    public static void requireNone(Optional<Refusal> refusal) {
+    public static void requireNone(Optional<OperationError> refusal) {
         if (refusal.isPresent()) {
-            throw new RequestRefused(of(refusal.get()));
+            throw new RequestRejectedException(of(refusal.get()));
         }
     }
 
@@ -24,10 +24,10 @@ public final class Problems {
         if (outcome instanceof Outcome.Done<T> done) {
             return done.value();
         }
-        throw new RequestRefused(of(((Outcome.Refused<T>) outcome).refusal()));
+        throw new RequestRejectedException(of(((Outcome.Refused<T>) outcome).refusal()));
     }
 
-    private static ProblemCode code(Refusal.Reason reason) {
+    private static ProblemCode code(OperationError.Reason reason) {
         return switch (reason) {
             case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, INCONSISTENT_TOPIC_ID -> ProblemCode.TOPIC_NOT_FOUND;
             case GROUP_ID_NOT_FOUND -> ProblemCode.GROUP_NOT_FOUND;

@@ -50,8 +50,8 @@ final class ProxyErrors {
     private ProxyErrors() {}
 
     /** Returns the HTTP status of the response. */
-    static int status(Problem problem, Dialect dialect) {
-        if (dialect != Dialect.STRIMZI) {
+    static int status(Problem problem, ErrorFormat errorFormat) {
+        if (errorFormat != ErrorFormat.STRIMZI) {
             return problem.code().status();
         }
         return switch (problem.code()) {
@@ -62,25 +62,25 @@ final class ProxyErrors {
     }
 
     /** Returns the error code for the response body. */
-    static int code(Problem problem, Dialect dialect) {
+    static int code(Problem problem, ErrorFormat errorFormat) {
         ProblemCode code = problem.code();
-        boolean known = switch (dialect) {
+        boolean known = switch (errorFormat) {
             case PROBLEM, REGISTRY, ICEBERG, STORE -> true;
             case CONFLUENT -> CONFLUENT.containsKey(code) || ALSO_CONFLUENT.contains(code);
             case STRIMZI -> false;
         };
-        return known ? code.code() : status(problem, dialect);
+        return known ? code.code() : status(problem, errorFormat);
     }
 
     static JsonObject confluent(Problem problem) {
         return new JsonObject()
-                .put("error_code", code(problem, Dialect.CONFLUENT))
+                .put("error_code", code(problem, ErrorFormat.CONFLUENT))
                 .put("message", CONFLUENT.getOrDefault(problem.code(), "") + problem.detail());
     }
 
     /** Adds {@code detail}, which is more specific than the bridge's message. */
     static JsonObject strimzi(Problem problem) {
-        int status = status(problem, Dialect.STRIMZI);
+        int status = status(problem, ErrorFormat.STRIMZI);
         List<String> said = problem.inStrimzi();
         JsonObject json = new JsonObject().put("error_code", status);
         if (status == 400 && !said.isEmpty()) {

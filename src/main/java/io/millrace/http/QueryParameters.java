@@ -35,7 +35,7 @@ public final class QueryParameters {
         } catch (NumberFormatException notANumber) {
             // Reported below, with the valid range.
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER,
                 name + "=" + text + " must be a number between " + least + " and " + most + ".");
     }
@@ -49,6 +49,6 @@ public final class QueryParameters {
         if (text.isEmpty() || text.equals("true")) {
             return true;
         }
-        throw new RequestRefused(ProblemCode.BAD_PARAMETER, name + "=" + text + " must be true or false.");
+        throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, name + "=" + text + " must be true or false.");
     }
 }

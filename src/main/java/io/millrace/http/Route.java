@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 public record Route(
         HttpMethod method,
         String path,
-        Needs needs,
+        RequiredPermissions needs,
         Set<String> query,
         Optional<BodySchema> body,
         String operation,
         boolean asks,
-        Optional<Dialect> own,
+        Optional<ErrorFormat> own,
         Optional<ApiHandler> undelivered,
         ApiHandler handler)
         implements Endpoint {
@@ -43,8 +43,9 @@ public record Route(
         return new Route(method, path, needs, query, body, name, asks, own, undelivered, handler);
     }
 
-    Route withDialect(Dialect dialect) {
-        return new Route(method, path, needs, query, body, operation, asks, Optional.of(dialect), undelivered, handler);
+    Route withDialect(ErrorFormat errorFormat) {
+        return new Route(
+                method, path, needs, query, body, operation, asks, Optional.of(errorFormat), undelivered, handler);
     }
 
     Route asking() {
@@ -56,18 +57,18 @@ public record Route(
     }
 
     /** Returns the error format for a client with the given {@code Accept} header. */
-    public Dialect dialect(@Nullable String accept) {
-        return own.orElseGet(() -> Dialect.of(accept, !operation.isEmpty()));
+    public ErrorFormat dialect(@Nullable String accept) {
+        return own.orElseGet(() -> ErrorFormat.of(accept, !operation.isEmpty()));
     }
 
     /** Returns whether this is a schema registry route, whose clients may send unknown parameters. */
     public boolean isOfRegistry() {
-        return own.equals(Optional.of(Dialect.REGISTRY));
+        return own.equals(Optional.of(ErrorFormat.REGISTRY));
     }
 
     /** The schema registry and the Iceberg catalog follow external specifications, whose newer clients send optional parameters. */
     public boolean ignoresUnknownParameters() {
-        return isOfRegistry() || own.equals(Optional.of(Dialect.ICEBERG));
+        return isOfRegistry() || own.equals(Optional.of(ErrorFormat.ICEBERG));
     }
 
     /** Returns whether this is the duplicate of a registry route for clients whose base URL selects a context. */

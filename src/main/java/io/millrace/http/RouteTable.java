@@ -31,7 +31,7 @@ public final class RouteTable {
     }
 
     /**
-     * Collects routes, each with the permissions that it {@link Needs}. The first matching route handles a request.
+     * Collects routes, each with the permissions that it {@link RequiredPermissions}. The first matching route handles a request.
      * Confined to broker startup.
      */
     public static final class Builder {
@@ -40,35 +40,42 @@ public final class RouteTable {
 
         private Builder() {}
 
-        public Builder get(String path, Needs needs, ApiHandler handler, String... query) {
-            return add(HttpMethod.GET, path, needs, handler, query);
+        public Builder get(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+            return add(HttpMethod.GET, path, requiredPermissions, handler, query);
         }
 
-        public Builder head(String path, Needs needs, ApiHandler handler, String... query) {
-            return add(HttpMethod.HEAD, path, needs, handler, query);
+        public Builder head(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+            return add(HttpMethod.HEAD, path, requiredPermissions, handler, query);
         }
 
-        public Builder post(String path, Needs needs, ApiHandler handler, String... query) {
-            return add(HttpMethod.POST, path, needs, handler, query);
+        public Builder post(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+            return add(HttpMethod.POST, path, requiredPermissions, handler, query);
         }
 
-        public Builder put(String path, Needs needs, ApiHandler handler, String... query) {
-            return add(HttpMethod.PUT, path, needs, handler, query);
+        public Builder put(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+            return add(HttpMethod.PUT, path, requiredPermissions, handler, query);
         }
 
-        public Builder patch(String path, Needs needs, ApiHandler handler, String... query) {
-            return add(HttpMethod.PATCH, path, needs, handler, query);
+        public Builder patch(
+                String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+            return add(HttpMethod.PATCH, path, requiredPermissions, handler, query);
         }
 
-        public Builder delete(String path, Needs needs, ApiHandler handler, String... query) {
-            return add(HttpMethod.DELETE, path, needs, handler, query);
+        public Builder delete(
+                String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+            return add(HttpMethod.DELETE, path, requiredPermissions, handler, query);
         }
 
-        private Builder add(HttpMethod method, String path, Needs needs, ApiHandler handler, String... query) {
+        private Builder add(
+                HttpMethod method,
+                String path,
+                RequiredPermissions requiredPermissions,
+                ApiHandler handler,
+                String... query) {
             Route route = new Route(
                     method,
                     path,
-                    needs,
+                    requiredPermissions,
                     Set.of(query),
                     Optional.empty(),
                     "",
@@ -119,20 +126,24 @@ public final class RouteTable {
 
         /** Marks the last added route as a schema registry route. */
         public Builder inRegistry() {
-            routes.add(routes.remove(routes.size() - 1).withDialect(Dialect.REGISTRY));
+            routes.add(routes.remove(routes.size() - 1).withDialect(ErrorFormat.REGISTRY));
             return this;
         }
 
         /** Marks the last added route as an Iceberg catalog route. */
         public Builder inCatalog() {
-            routes.add(routes.remove(routes.size() - 1).withDialect(Dialect.ICEBERG));
+            routes.add(routes.remove(routes.size() - 1).withDialect(ErrorFormat.ICEBERG));
             return this;
         }
 
         /** Adds a streaming route that accepts any body or none. */
         public Builder stream(
-                HttpMethod method, String path, Needs needs, Handler<RoutingContext> handler, String... query) {
-            return streamOf("", method, path, needs, handler, query);
+                HttpMethod method,
+                String path,
+                RequiredPermissions requiredPermissions,
+                Handler<RoutingContext> handler,
+                String... query) {
+            return streamOf("", method, path, requiredPermissions, handler, query);
         }
 
         /** Adds a streaming route for request bodies of one media type. */
@@ -140,10 +151,10 @@ public final class RouteTable {
                 String mediaType,
                 HttpMethod method,
                 String path,
-                Needs needs,
+                RequiredPermissions requiredPermissions,
                 Handler<RoutingContext> handler,
                 String... query) {
-            StreamRoute stream = new StreamRoute(method, path, needs, mediaType, Set.of(query), handler);
+            StreamRoute stream = new StreamRoute(method, path, requiredPermissions, mediaType, Set.of(query), handler);
             requireFit(stream);
             streams.add(stream);
             return this;
@@ -151,7 +162,7 @@ public final class RouteTable {
 
         /** Adds a browser page or static file, which requires no permission and accepts any query. */
         public Builder page(HttpMethod method, String path, Handler<RoutingContext> handler) {
-            streams.add(new StreamRoute(method, path, Needs.NOTHING, "", StreamRoute.ANY_QUERY, handler));
+            streams.add(new StreamRoute(method, path, RequiredPermissions.NOTHING, "", StreamRoute.ANY_QUERY, handler));
             return this;
         }
 

@@ -17,12 +17,12 @@ import java.util.Set;
 public record StreamRoute(
         HttpMethod method,
         String path,
-        Needs needs,
+        RequiredPermissions needs,
         String mediaType,
         Set<String> query,
         Handler<RoutingContext> handler)
         implements Endpoint {
-    /** The routing context key of the {@link SocketEnd} of a request that was upgraded to a WebSocket. */
+    /** The routing context key of the {@link WebSocketCloser} of a request that was upgraded to a WebSocket. */
     public static final String SOCKET = "web socket";
 
     /**
@@ -31,7 +31,7 @@ public record StreamRoute(
      */
     public static final String END = "end of the stream";
 
-    /** The routing context key of the caller's {@link Rights}. */
+    /** The routing context key of the caller's {@link CallerPermissions}. */
     public static final String RIGHTS = "rights";
 
     /** Allows any query parameter, for browser pages. */
@@ -42,7 +42,7 @@ public record StreamRoute(
     }
 
     /** Returns the caller's permissions. */
-    public static Rights rights(RoutingContext context) {
+    public static CallerPermissions rights(RoutingContext context) {
         return Objects.requireNonNull(context.get(RIGHTS), "the request was not routed through ApiDispatch");
     }
 

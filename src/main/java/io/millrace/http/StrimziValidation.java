@@ -28,7 +28,7 @@ public final class StrimziValidation {
                 .filter(schema -> !schema.isOfRecords() && request.body().length() > 0)
                 .ifPresent(schema -> check(schema.toJson(), decoded(request), complaints));
         if (!complaints.isEmpty()) {
-            throw new RequestRefused(new Problem(
+            throw new RequestRejectedException(new Problem(
                     ProblemCode.BAD_REQUEST,
                     "The request does not match the schema in /openapi.json: " + String.join("; ", complaints) + ".",
                     complaints));

@@ -35,7 +35,7 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
         appender.setName("stderr");
         appender.setTarget("System.err");
         appender.setEncoder(encoder);
-        appender.addFilter(new StoppedWorkers());
+        appender.addFilter(new StoppedWorkerFilter());
         appender.start();
 
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);

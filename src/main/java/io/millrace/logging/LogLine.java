@@ -58,7 +58,7 @@ final class LogLine extends LayoutBase<ILoggingEvent> {
         }
         line.append('\n');
         if (thrown != null && !oneLine) {
-            line.append(ThrowableProxyUtil.asString(new OneLineThrown(thrown)));
+            line.append(ThrowableProxyUtil.asString(new OneLineThrowableProxy(thrown)));
         }
         return line.toString();
     }

@@ -1,8 +1,8 @@
 package io.millrace.mirror;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
 import io.millrace.common.TopicPartition;
 import io.millrace.mirror.compare.Comparisons;
 import io.millrace.mirror.compare.Difference;
@@ -10,7 +10,7 @@ import io.millrace.mirror.compare.Difference.Check;
 import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.RecordChecksum;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordHeader;
@@ -34,9 +34,9 @@ final class LedPartitions {
 
     private final Vertx vertx;
     private final int nodeId;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
 
-    LedPartitions(Vertx vertx, int nodeId, PartitionDirectory directory) {
+    LedPartitions(Vertx vertx, int nodeId, HostedPartitions directory) {
         this.vertx = vertx;
         this.nodeId = nodeId;
         this.directory = directory;
@@ -96,7 +96,7 @@ final class LedPartitions {
             return Optional.of(Difference.unknown(
                     Check.RECORDS,
                     "The last records of " + partition + " could not be read here: "
-                            + Quoted.ended(unreadable.getMessage())));
+                            + EmbeddedMessage.ended(unreadable.getMessage())));
         }
     }
 

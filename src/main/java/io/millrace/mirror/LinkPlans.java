@@ -6,18 +6,18 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
+import io.millrace.cluster.controller.MirrorConfigSync;
 import io.millrace.cluster.controller.MirrorDecisions;
-import io.millrace.cluster.controller.MirrorSettings;
 import io.millrace.cluster.controller.SourceTopic;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.mirror.MirrorSource.FoundGroup;
 import io.millrace.mirror.MirrorSource.FoundTopic;
 import io.millrace.mirror.MirrorSource.PerGroup;
 import io.millrace.quota.QuotaChange;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.service.group.LogViews;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public final class LinkPlans {
                                     found.stream().map(FoundTopic::name).toList())
                             .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
                     Future<Map<String, Long>> cut = existing
-                            ? OwnRecords.count(cluster.image(), coming(outcomes), logs, source)
+                            ? DivergentRecords.count(cluster.image(), coming(outcomes), logs, source)
                             : Future.succeededFuture(Map.of());
                     Future<List<FoundGroup>> groups = source.groups();
                     Future<List<String>> users = source.users();
@@ -110,13 +110,13 @@ public final class LinkPlans {
 
     private List<String> droppedConfigs(List<FoundTopic> topics, PerGroup<Map<String, String>> groups) {
         ClusterImage image = cluster.image();
-        MirrorSettings settings = decisions.settings();
+        MirrorConfigSync settings = decisions.settings();
         List<String> dropped = new ArrayList<>();
         for (FoundTopic topic : topics) {
             if (topic.settings().isEmpty()) {
-                dropped.add(TopicUpkeep.unseenSettings(topic.name()));
+                dropped.add(MirrorTopicReconciler.unseenSettings(topic.name()));
             }
-            settings.unsupported(image, TopicUpkeep.sourceTopic(topic, Set.of()), topic.explicit())
+            settings.unsupported(image, MirrorTopicReconciler.sourceTopic(topic, Set.of()), topic.explicit())
                     .forEach(config -> dropped.add(MetadataVerifier.notMirrored("Topic", topic.name(), config)));
         }
         groups.found()
@@ -181,29 +181,29 @@ public final class LinkPlans {
         for (int index = 0; index < topics.size(); index++) {
             Optional<String> why = MirrorDecisions.staysAway(image, link, topics.get(index));
             if (why.isPresent() && decided.get(index) instanceof Outcome.Done<String>) {
-                coming.set(index, Outcome.refused(Refusal.Reason.TOPIC_ALREADY_EXISTS, why.get()));
+                coming.set(index, Outcome.refused(OperationError.Reason.TOPIC_ALREADY_EXISTS, why.get()));
             }
         }
         return coming;
     }
 
-    private static List<Outcome<String>> refused(Refusal refusal, int count) {
-        return Collections.nCopies(count, new Outcome.Refused<>(refusal));
+    private static List<Outcome<String>> refused(OperationError operationError, int count) {
+        return Collections.nCopies(count, new Outcome.Refused<>(operationError));
     }
 
     static List<SourceTopic> sourceTopics(List<FoundTopic> found) {
         return found.stream()
-                .map(topic -> TopicUpkeep.sourceTopic(topic, Set.of()))
+                .map(topic -> MirrorTopicReconciler.sourceTopic(topic, Set.of()))
                 .toList();
     }
 
     /** The ACLs and quotas of a source. Immutable. */
-    public record Limits(List<AccessRule> rules, List<QuotaChange> quotas) {}
+    public record Limits(List<AclEntry> rules, List<QuotaChange> quotas) {}
 
     /** Fetches the source's ACLs and quotas, as requested. Changes nothing. */
     public Future<Limits> limits(MirrorLink wanted, boolean rules, boolean quotas) {
         MirrorSource source = open.tentative(wanted);
-        Future<List<AccessRule>> allowed = rules ? source.rules() : Future.succeededFuture(List.of());
+        Future<List<AclEntry>> allowed = rules ? source.rules() : Future.succeededFuture(List.of());
         Future<List<QuotaChange>> limited = quotas ? source.quotas() : Future.succeededFuture(List.of());
         return Future.all(allowed, limited)
                 .map(all -> new Limits(allowed.result(), limited.result()))

@@ -5,9 +5,9 @@ import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -36,12 +36,12 @@ final class LocalGroups {
     private static final Set<String> TYPES = Set.of("classic", "consumer", "share", "streams");
 
     /** The errors with which a group that has members rejects a commit from outside. */
-    private static final Set<Refusal.Reason> HAS_MEMBERS = Set.of(
-            Refusal.Reason.UNKNOWN_MEMBER_ID,
-            Refusal.Reason.NON_EMPTY_GROUP,
-            Refusal.Reason.ILLEGAL_GENERATION,
-            Refusal.Reason.STALE_MEMBER_EPOCH,
-            Refusal.Reason.REBALANCE_IN_PROGRESS);
+    private static final Set<OperationError.Reason> HAS_MEMBERS = Set.of(
+            OperationError.Reason.UNKNOWN_MEMBER_ID,
+            OperationError.Reason.NON_EMPTY_GROUP,
+            OperationError.Reason.ILLEGAL_GENERATION,
+            OperationError.Reason.STALE_MEMBER_EPOCH,
+            OperationError.Reason.REBALANCE_IN_PROGRESS);
 
     private final int nodeId;
     private final ClusterView cluster;
@@ -112,7 +112,7 @@ final class LocalGroups {
                                 .collect(Collectors.toMap(
                                         OffsetFetch.FetchedPosition::partition, OffsetFetch.FetchedPosition::offset))));
         return read.compose(outcome -> refusalOf(outcome)
-                        .filter(refusal -> refusal.reason() == Refusal.Reason.GROUP_ID_NOT_FOUND)
+                        .filter(operationError -> operationError.reason() == OperationError.Reason.GROUP_ID_NOT_FOUND)
                         .isPresent()
                 ? Future.succeededFuture(Map.of())
                 : require(outcome));
@@ -127,23 +127,23 @@ final class LocalGroups {
                 .compose(error ->
                         error.isEmpty() || HAS_MEMBERS.contains(error.get().reason())
                                 ? Future.succeededFuture(error.isEmpty())
-                                : Future.failedFuture(new SourceTrouble(
-                                        Quoted.ended(error.get().message()))));
+                                : Future.failedFuture(new MirrorSourceException(
+                                        EmbeddedMessage.ended(error.get().message()))));
     }
 
-    private Future<Optional<Refusal>> moveShares(String group, Map<TopicPartition, FoundPosition> offsets) {
+    private Future<Optional<OperationError>> moveShares(String group, Map<TopicPartition, FoundPosition> offsets) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         offsets.forEach((partition, position) -> starts.put(partition, position.offset()));
         return shares.alter(group, starts).map(outcome -> firstError(outcome, errors -> errors.values().stream()));
     }
 
-    private Future<Optional<Refusal>> commit(String group, Map<TopicPartition, FoundPosition> offsets) {
+    private Future<Optional<OperationError>> commit(String group, Map<TopicPartition, FoundPosition> offsets) {
         List<OffsetCommit.Position> all = new ArrayList<>();
         offsets.forEach((partition, position) -> cluster.image()
                 .topic(partition.topic())
                 .ifPresent(topic -> all.add(new OffsetCommit.Position(
                         topic.id(), partition, position.offset(), position.leaderEpoch(), position.metadata()))));
-        Future<Optional<Refusal>> committed = Future.succeededFuture(Optional.empty());
+        Future<Optional<OperationError>> committed = Future.succeededFuture(Optional.empty());
         for (int from = 0; from < all.size(); from += PARTITIONS_PER_COMMIT) {
             List<OffsetCommit.Position> some = all.subList(from, Math.min(all.size(), from + PARTITIONS_PER_COMMIT));
             OffsetCommit commit = new OffsetCommit(group, "", Optional.empty(), -1, Optional.empty(), true, some);
@@ -154,14 +154,14 @@ final class LocalGroups {
         return committed;
     }
 
-    private static <T> Optional<Refusal> firstError(
-            Outcome<T> outcome, Function<T, Stream<Optional<Refusal>>> ofPartitions) {
+    private static <T> Optional<OperationError> firstError(
+            Outcome<T> outcome, Function<T, Stream<Optional<OperationError>>> ofPartitions) {
         return outcome instanceof Outcome.Done<T> done
                 ? ofPartitions.apply(done.value()).flatMap(Optional::stream).findFirst()
                 : refusalOf(outcome);
     }
 
-    private static Optional<Refusal> refusalOf(Outcome<?> outcome) {
+    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
     }
 
@@ -169,7 +169,7 @@ final class LocalGroups {
     static <T> Future<T> require(Outcome<T> outcome) {
         return outcome instanceof Outcome.Done<T> done
                 ? Future.succeededFuture(done.value())
-                : Future.failedFuture(new SourceTrouble(
-                        Quoted.ended(refusalOf(outcome).orElseThrow().message())));
+                : Future.failedFuture(new MirrorSourceException(
+                        EmbeddedMessage.ended(refusalOf(outcome).orElseThrow().message())));
     }
 }

@@ -5,15 +5,15 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.controller.MirrorSettings;
+import io.millrace.cluster.controller.MirrorConfigSync;
 import io.millrace.cluster.controller.SourceTopic;
 import io.millrace.mirror.MirrorSource.FoundTopic;
 import io.millrace.mirror.compare.Comparisons;
 import io.millrace.mirror.compare.Comparisons.Direction;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
-import io.millrace.security.access.AccessRule;
-import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 /** Compares topics, partition counts, configs and ACLs with a source. Thread-safe because it has no state. */
 final class MetadataVerifier {
     private final ClusterView cluster;
-    private final MirrorSettings settings;
+    private final MirrorConfigSync settings;
 
-    MetadataVerifier(ClusterView cluster, MirrorSettings settings) {
+    MetadataVerifier(ClusterView cluster, MirrorConfigSync settings) {
         this.cluster = cluster;
         this.settings = settings;
     }
@@ -37,7 +37,8 @@ final class MetadataVerifier {
     Future<List<Difference>> verify(MirrorLink link, MirrorSource source, VerifyScope scope) {
         // After the cut-over both clusters manage their groups and ACLs on their own.
         boolean cutOver = scope.mirrored(cluster.image(), link.name()).isEmpty()
-                && !LeftBehindWatch.promoted(cluster.image(), link.name()).isEmpty();
+                && !UnmirroredRecordsMonitor.promoted(cluster.image(), link.name())
+                        .isEmpty();
         return MirrorVerifier.all(List.of(
                 // Partition counts and topic IDs are compared even if the check of topics is skipped.
                 MirrorVerifier.orUnknown(
@@ -118,10 +119,10 @@ final class MetadataVerifier {
     private void compareConfigs(
             ClusterImage image, TopicRegistration here, FoundTopic there, List<Difference> differences) {
         if (there.settings().isEmpty()) {
-            differences.add(Difference.unknown(Check.CONFIGS, TopicUpkeep.unseenSettings(there.name())));
+            differences.add(Difference.unknown(Check.CONFIGS, MirrorTopicReconciler.unseenSettings(there.name())));
             return;
         }
-        SourceTopic topic = TopicUpkeep.sourceTopic(there, Set.of());
+        SourceTopic topic = MirrorTopicReconciler.sourceTopic(there, Set.of());
         settings.differences(image, here, topic)
                 .forEach(config -> differences.add(
                         Difference.different(Check.CONFIGS, "Topic " + there.name() + ": " + config + ".")));
@@ -158,9 +159,9 @@ final class MetadataVerifier {
     private Future<List<Difference>> acls(MirrorLink link, MirrorSource source) {
         boolean synced = link.options().syncsAcls();
         Future<List<Difference>> compared = source.rules().map(found -> {
-            Set<AccessRule> there = Set.copyOf(found);
-            AccessRules rules = cluster.image().security().rules();
-            Set<AccessRule> here = new HashSet<>(rules.all());
+            Set<AclEntry> there = Set.copyOf(found);
+            AclSet rules = cluster.image().security().rules();
+            Set<AclEntry> here = new HashSet<>(rules.all());
             rules.roles()
                     .members()
                     .forEach((role, members) ->
@@ -185,6 +186,6 @@ final class MetadataVerifier {
                         : List.of(Difference.warning(
                                 Check.ACLS,
                                 "ACLs are not mirrored and could not be compared. "
-                                        + SourceTrouble.messageOf(failure))));
+                                        + MirrorSourceException.messageOf(failure))));
     }
 }

@@ -4,7 +4,7 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MirrorLink;
-import io.millrace.cluster.controller.AccessDecisions;
+import io.millrace.cluster.controller.AclDecisions;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.controller.MirrorDecisions;
 import io.millrace.cluster.controller.QuotaDecisions;
@@ -12,7 +12,7 @@ import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.mirror.OpenLinks.OpenLink;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.group.LogViews;
 import io.millrace.service.transaction.TransactionMarkers;
@@ -49,13 +49,13 @@ public final class MirrorService {
     private final OpenLinks open;
     private final LinkPlans plans;
     private final SourceComparisons comparisons;
-    private final TopicUpkeep topics;
-    private final LinkRounds rounds;
+    private final MirrorTopicReconciler topics;
+    private final LinkSyncTasks rounds;
     private final MirrorVerifier verifier;
     private final ReversePreparation reversal;
     private final OpenTransactions transactions;
     private final Supplier<Future<?>> positionsTopic;
-    private final Rounds ownRounds = new Rounds();
+    private final CoalescingRunner ownRounds = new CoalescingRunner();
     /**
      * The service's dependencies. Immutable.
      *
@@ -68,7 +68,7 @@ public final class MirrorService {
             MetadataCommands metadata,
             MirrorDecisions decisions,
             RandomGenerator random,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             GroupService groups,
             ShareOffsets shares,
             LogViews logs,
@@ -88,10 +88,10 @@ public final class MirrorService {
         this.positionsTopic = ports.positionsTopic();
         this.plans = new LinkPlans(open, cluster, metadata, decisions, random, ports.logs());
         this.comparisons = new SourceComparisons(vertx, open, cluster, ports.logs());
-        this.topics = new TopicUpkeep(metadata, decisions, Controller.MAX_PARTITIONS_PER_COMMAND);
+        this.topics = new MirrorTopicReconciler(metadata, decisions, Controller.MAX_PARTITIONS_PER_COMMAND);
         LedPartitions led = new LedPartitions(vertx, nodeId, ports.directory());
         LocalGroups groups = new LocalGroups(nodeId, cluster, ports.groups(), ports.shares());
-        this.rounds = new LinkRounds(ports, open, topics, led, groups);
+        this.rounds = new LinkSyncTasks(ports, open, topics, led, groups);
         this.verifier = new MirrorVerifier(ports, open, rounds, led, groups);
         this.reversal = new ReversePreparation(ports, open, plans, led, groups);
         this.transactions = new OpenTransactions(nodeId, ports.directory(), ports.markers());
@@ -134,7 +134,7 @@ public final class MirrorService {
         context.runOnContext(ignored -> rounds.runNow(link, true)
                 .compose(synced -> open.require(link).health().offsetErrors().stream()
                         .findFirst()
-                        .map(error -> Future.<Void>failedFuture(new SourceTrouble(error)))
+                        .map(error -> Future.<Void>failedFuture(new MirrorSourceException(error)))
                         .orElseGet(Future::succeededFuture))
                 .onComplete(done));
         return done.future();
@@ -205,9 +205,8 @@ public final class MirrorService {
     /** Imports ACLs and quotas. Existing ACLs are kept; quotas for the same clients are replaced. */
     public Future<Outcome<Integer>> bring(LinkPlans.Limits limits) {
         Future<Outcome<Integer>> nothing = Future.succeededFuture(Outcome.done(0));
-        Future<Outcome<Integer>> ruled = limits.rules().isEmpty()
-                ? nothing
-                : metadata.submit(state -> AccessDecisions.add(state, limits.rules()));
+        Future<Outcome<Integer>> ruled =
+                limits.rules().isEmpty() ? nothing : metadata.submit(state -> AclDecisions.add(state, limits.rules()));
         return ruled.compose(outcome -> outcome instanceof Outcome.Done<Integer>
                         && !limits.quotas().isEmpty()
                 ? metadata.submit(state -> QuotaDecisions.alter(state, limits.quotas()))

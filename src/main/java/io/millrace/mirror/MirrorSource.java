@@ -5,7 +5,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.RecordChecksum;
 import io.millrace.quota.QuotaChange;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * The source cluster of one link. Implementations must be thread-safe. Futures complete on the caller's context and
- * fail with a {@link SourceTrouble} that has a human-readable message.
+ * fail with a {@link MirrorSourceException} that has a human-readable message.
  */
 public interface MirrorSource {
     /** Returns the topics that match a filter, excluding internal topics. */
@@ -46,7 +46,7 @@ public interface MirrorSource {
     Future<List<String>> users();
 
     /** Returns the source's ACLs, excluding types that this broker does not support. */
-    Future<List<AccessRule>> rules();
+    Future<List<AclEntry>> rules();
 
     /** Whether {@link #rules} failed because the source has no authorizer, and so no ACLs. */
     boolean hasNoAuthorizer(Throwable failure);
@@ -76,7 +76,7 @@ public interface MirrorSource {
     void limit(boolean paused, long maxBytesPerSecond);
 
     /** Returns the offsets up to which the local and source logs have the same records. */
-    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogTip> here);
+    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here);
 
     /** Starts fetching for a partition. */
     void follow(MirroredPartition partition);

@@ -1,7 +1,7 @@
 package io.millrace.mirror;
 
 import io.millrace.cluster.MirrorLink;
-import io.millrace.cluster.controller.SeenTerm;
+import io.millrace.cluster.controller.SourceLeaderEpoch;
 import java.util.function.Consumer;
 
 /** Creates clients for source clusters. */
@@ -11,7 +11,7 @@ public interface MirrorSources {
      *
      * @param terms notified of each newer leader epoch at the source; the local epoch must be bumped before that
      *     epoch's records are appended
-     * @throws SourceTrouble if the link's config is invalid
+     * @throws MirrorSourceException if the link's config is invalid
      */
-    MirrorSource open(MirrorLink link, Consumer<SeenTerm> terms);
+    MirrorSource open(MirrorLink link, Consumer<SourceLeaderEpoch> terms);
 }

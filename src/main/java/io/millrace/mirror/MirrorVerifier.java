@@ -30,7 +30,7 @@ public final class MirrorVerifier {
     private final Context context;
     private final ClusterView cluster;
     private final OpenLinks open;
-    private final LinkRounds rounds;
+    private final LinkSyncTasks rounds;
     private final LedPartitions led;
     private final LocalGroups groups;
     private final RecordVerifier records;
@@ -38,7 +38,7 @@ public final class MirrorVerifier {
     private final MetadataVerifier metadata;
 
     MirrorVerifier(
-            MirrorService.Ports ports, OpenLinks open, LinkRounds rounds, LedPartitions led, LocalGroups groups) {
+            MirrorService.Ports ports, OpenLinks open, LinkSyncTasks rounds, LedPartitions led, LocalGroups groups) {
         this.vertx = ports.vertx();
         this.context = vertx.getOrCreateContext();
         this.cluster = ports.cluster();
@@ -64,7 +64,7 @@ public final class MirrorVerifier {
                                 .map(differences -> covered(
                                         link, scope, nodes.plus(Report.of(0, 0, included(scope, differences)))))))
                 .otherwise(failure -> Report.EMPTY.plus(Difference.unknown(
-                        Check.RECORDS, "Nothing could be compared. " + SourceTrouble.messageOf(failure))));
+                        Check.RECORDS, "Nothing could be compared. " + MirrorSourceException.messageOf(failure))));
     }
 
     private Report covered(String link, VerifyScope scope, Report report) {
@@ -154,7 +154,8 @@ public final class MirrorVerifier {
     }
 
     static Future<List<Difference>> orUnknown(Check check, Future<List<Difference>> comparison) {
-        return comparison.otherwise(failure -> List.of(Difference.unknown(check, SourceTrouble.messageOf(failure))));
+        return comparison.otherwise(
+                failure -> List.of(Difference.unknown(check, MirrorSourceException.messageOf(failure))));
     }
 
     static Future<List<Difference>> all(List<Future<List<Difference>>> comparisons) {

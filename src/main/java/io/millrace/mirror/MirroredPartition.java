@@ -1,13 +1,13 @@
 package io.millrace.mirror;
 
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.mirror.compare.QuietPeriod;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.replica.FetchPoint;
 import io.vertx.core.Context;
 import java.util.Optional;
@@ -84,12 +84,12 @@ public final class MirroredPartition {
      * Applies a fetch response from the source. The callback runs on another thread and gets false if the response is
      * stale.
      */
-    public void apply(LeaderAnswer said, Consumer<Outcome<Boolean>> answer) {
+    public void apply(LeaderFetchResult said, Consumer<Outcome<Boolean>> answer) {
         hosted.mirror(context, said)
                 .onComplete(
                         answer::accept,
                         broken -> answer.accept(Outcome.refused(
-                                Refusal.Reason.STORAGE_ERROR, topicPartition() + " is offline on this broker")));
+                                OperationError.Reason.STORAGE_ERROR, topicPartition() + " is offline on this broker")));
     }
 
     // ---- monitoring

@@ -113,7 +113,8 @@ final class OffsetSync {
                                         }
                                     });
                         })
-                        .otherwise(failure -> errors.add(notMirrored(group.id(), SourceTrouble.messageOf(failure))));
+                        .otherwise(failure ->
+                                errors.add(notMirrored(group.id(), MirrorSourceException.messageOf(failure))));
             }
         }
         return all.map(errors);

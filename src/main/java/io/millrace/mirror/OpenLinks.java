@@ -9,7 +9,7 @@ import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,11 +31,11 @@ public final class OpenLinks implements ImageListener {
     private static final Logger log = LoggerFactory.getLogger(OpenLinks.class);
 
     private final int nodeId;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final MirrorSources sources;
     private final Clock clock;
     private final Context context;
-    private final TermRaises terms;
+    private final LeaderEpochBumper terms;
     private final Map<String, OpenLink> links = new ConcurrentHashMap<>();
     private volatile Runnable onNews = () -> {};
     private boolean stopped;
@@ -68,7 +68,7 @@ public final class OpenLinks implements ImageListener {
     public OpenLinks(
             Vertx vertx,
             int nodeId,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             MirrorSources sources,
             MetadataCommands metadata,
             Clock clock) {
@@ -77,7 +77,7 @@ public final class OpenLinks implements ImageListener {
         this.sources = sources;
         this.clock = clock;
         this.context = vertx.getOrCreateContext();
-        this.terms = new TermRaises(metadata, context);
+        this.terms = new LeaderEpochBumper(metadata, context);
     }
 
     /** The links by name; any thread. */
@@ -85,11 +85,11 @@ public final class OpenLinks implements ImageListener {
         return Map.copyOf(links);
     }
 
-    /** @throws SourceTrouble if this broker has not opened the link yet */
+    /** @throws MirrorSourceException if this broker has not opened the link yet */
     OpenLink require(String link) {
         OpenLink open = links.get(link);
         if (open == null) {
-            throw new SourceTrouble("Link '" + link + "' is not open on this broker.");
+            throw new MirrorSourceException("Link '" + link + "' is not open on this broker.");
         }
         return open;
     }
@@ -99,7 +99,8 @@ public final class OpenLinks implements ImageListener {
         return Future.succeededFuture(link)
                 .map(this::require)
                 .map(open -> open.source()
-                        .orElseThrow(() -> new SourceTrouble(open.trouble().orElseThrow())));
+                        .orElseThrow(
+                                () -> new MirrorSourceException(open.trouble().orElseThrow())));
     }
 
     /** Registers a listener that runs after this broker applies an image that affects links or their topics. */
@@ -213,7 +214,7 @@ public final class OpenLinks implements ImageListener {
                     Optional.empty(),
                     new ConcurrentHashMap<>(),
                     new LinkHealth(clock));
-        } catch (SourceTrouble unusable) {
+        } catch (MirrorSourceException unusable) {
             log.warn("Failed to open link {}: {}", link.name(), unusable.sentence());
             return new OpenLink(
                     link,

@@ -6,7 +6,7 @@ import io.millrace.cluster.MirrorTopic;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.service.transaction.TransactionMarker;
 import io.millrace.service.transaction.TransactionMarkers;
 import io.vertx.core.Context;
@@ -27,11 +27,11 @@ final class OpenTransactions {
     private static final short FIRST_TRANSACTION_VERSION = 0;
 
     private final int nodeId;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final TransactionMarkers markers;
 
     /** @param markers writes to the partitions that this broker leads */
-    OpenTransactions(int nodeId, PartitionDirectory directory, TransactionMarkers markers) {
+    OpenTransactions(int nodeId, HostedPartitions directory, TransactionMarkers markers) {
         this.nodeId = nodeId;
         this.directory = directory;
         this.markers = markers;

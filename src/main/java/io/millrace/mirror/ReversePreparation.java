@@ -126,7 +126,7 @@ public final class ReversePreparation {
             BiFunction<MirrorSource, Map<TopicPartition, OffsetRange>, Future<List<Difference>>> step) {
         MirrorSource source = open.tentative(link);
         Future<List<Difference>> done = plans.reversible(link, source)
-                .compose(topics -> OwnRecords.find(cluster.image(), topics, logs, source))
+                .compose(topics -> DivergentRecords.find(cluster.image(), topics, logs, source))
                 .compose(diverging -> diverging.isEmpty() ? MirrorVerifier.none() : step.apply(source, diverging));
         return MirrorVerifier.orUnknown(Check.RECORDS, done)
                 .map(differences -> Report.of(0, 0, differences))

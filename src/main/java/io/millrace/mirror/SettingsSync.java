@@ -1,8 +1,8 @@
 package io.millrace.mirror;
 
 import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.controller.MirrorConfigSync;
 import io.millrace.cluster.controller.MirrorDecisions;
-import io.millrace.cluster.controller.MirrorSettings;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
 import io.vertx.core.Future;
@@ -16,7 +16,7 @@ final class SettingsSync {
     private static final long GROUP_CONFIGS_INTERVAL_MS = 60_000;
 
     private final MetadataCommands metadata;
-    private final MirrorSettings settings;
+    private final MirrorConfigSync settings;
     private final Clock clock;
 
     /** By link. */
@@ -25,7 +25,7 @@ final class SettingsSync {
     /** The group configs of a source at the last sync, to detect the ones that were deleted since. */
     private record Seen(Map<String, Map<String, String>> configs, long nextSyncMs) {}
 
-    SettingsSync(MetadataCommands metadata, MirrorSettings settings, Clock clock) {
+    SettingsSync(MetadataCommands metadata, MirrorConfigSync settings, Clock clock) {
         this.metadata = metadata;
         this.settings = settings;
         this.clock = clock;

@@ -25,7 +25,7 @@ public record VerifyScope(NameFilter topics, Set<Check> skipped, boolean cutOver
     }
 
     List<TopicRegistration> promoted(ClusterImage image, String link) {
-        return cutOver ? List.of() : selected(LeftBehindWatch.promoted(image, link));
+        return cutOver ? List.of() : selected(UnmirroredRecordsMonitor.promoted(image, link));
     }
 
     private List<TopicRegistration> selected(List<TopicRegistration> all) {

@@ -5,7 +5,7 @@
  * <pre>
  *   image ─► OpenLinks ─ MirroredPartition ─► MirrorSource ══ Kafka's Fetch ══► any broker that speaks Kafka's protocol
  *                              ▲                   │
- *   owner ◄── LeaderAnswer ────┴───────────────────┘
+ *   owner ◄── LeaderFetchResult ────┴───────────────────┘
  * </pre>
  *
  * <p>A mirror partition has a local leader and followers like any other. Its leader fetches the records from the

@@ -2,13 +2,13 @@ package io.millrace.net;
 
 import io.millrace.api.ClientSoftware;
 import io.millrace.api.RequestContext;
-import io.millrace.api.SaslDialog;
+import io.millrace.api.SaslExchange;
 import io.millrace.common.Invariants;
 import io.millrace.net.memory.MemoryPool;
 import io.millrace.protocol.DecodedRequest;
 import io.millrace.protocol.ResponseEncoder;
 import io.millrace.security.access.Access;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.netty.buffer.ByteBuf;
 import java.util.Optional;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange implements RequestContext {
     private final Peer peer;
-    private final Login login;
+    private final ConnectionAuthenticator connectionAuthenticator;
     private final Caller caller;
     private final DecodedRequest.Request request;
     private final int admittedBytes;
-    private final Farewells farewells;
+    private final ConnectionCloseHooks connectionCloseHooks;
 
     /** Null once released. */
     private @Nullable ByteBuf frame;
@@ -56,16 +56,25 @@ final class Exchange implements RequestContext {
     private @Nullable String closeReason;
 
     /** Takes ownership of the frame. */
-    Exchange(Login login, DecodedRequest.Request request, ByteBuf frame, int admittedBytes) {
-        this(login, request, frame, admittedBytes, new Farewells());
+    Exchange(
+            ConnectionAuthenticator connectionAuthenticator,
+            DecodedRequest.Request request,
+            ByteBuf frame,
+            int admittedBytes) {
+        this(connectionAuthenticator, request, frame, admittedBytes, new ConnectionCloseHooks());
     }
 
     /** Takes ownership of the frame, and lets handlers register close hooks on the connection. */
-    Exchange(Login login, DecodedRequest.Request request, ByteBuf frame, int admittedBytes, Farewells farewells) {
-        this.farewells = farewells;
-        this.peer = login.peer();
-        this.login = login;
-        this.caller = login.caller();
+    Exchange(
+            ConnectionAuthenticator connectionAuthenticator,
+            DecodedRequest.Request request,
+            ByteBuf frame,
+            int admittedBytes,
+            ConnectionCloseHooks connectionCloseHooks) {
+        this.connectionCloseHooks = connectionCloseHooks;
+        this.peer = connectionAuthenticator.peer();
+        this.connectionAuthenticator = connectionAuthenticator;
+        this.caller = connectionAuthenticator.caller();
         this.request = request;
         this.admittedBytes = admittedBytes;
         this.frame = frame;
@@ -207,7 +216,7 @@ final class Exchange implements RequestContext {
 
     @Override
     public void whenClosed(Object about, Runnable action) {
-        farewells.add(about, action);
+        connectionCloseHooks.add(about, action);
     }
 
     @Override
@@ -258,32 +267,32 @@ final class Exchange implements RequestContext {
 
     @Override
     public boolean provedItself() {
-        return login.provedItself();
+        return connectionAuthenticator.provedItself();
     }
 
     @Override
     public ClientSoftware software() {
-        return login.software();
+        return connectionAuthenticator.software();
     }
 
     @Override
     public void isRunning(ClientSoftware software) {
-        login.isRunning(software);
+        connectionAuthenticator.isRunning(software);
     }
 
     @Override
     public boolean isEncrypted() {
-        return login.isEncrypted();
+        return connectionAuthenticator.isEncrypted();
     }
 
     @Override
     public boolean isConfidential() {
-        return login.isEncrypted() || peer.isLoopback();
+        return connectionAuthenticator.isEncrypted() || peer.isLoopback();
     }
 
     @Override
-    public SaslDialog sasl() {
-        return login.dialog();
+    public SaslExchange sasl() {
+        return connectionAuthenticator.dialog();
     }
 
     @Override
@@ -292,8 +301,8 @@ final class Exchange implements RequestContext {
     }
 
     /** Sets the authorizer for this request. Must be called before a handler sees the request. */
-    void askedOf(AccessControl control) {
-        access = login.access(control);
+    void askedOf(AclAuthorizer control) {
+        access = connectionAuthenticator.access(control);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.millrace.net;
 import io.millrace.common.SystemClock;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.net.memory.ConnectionCapacity;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.security.tls.SocketPurpose;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The broker's Vert.x transport, which installs an {@link HttpsDoor} in front of HTTPS. It uses Linux epoll if Netty's
+ * The broker's Vert.x transport, which installs an {@link HttpsAcceptor} in front of HTTPS. It uses Linux epoll if Netty's
  * native library can be loaded, and the JDK selector otherwise. Thread-safe.
  */
 public class GuardedTransport implements Transport {
@@ -82,7 +82,7 @@ public class GuardedTransport implements Transport {
 
     /** Configures a server socket and the connections that it will accept. */
     protected void prepare(TcpConfig options, ServerBootstrap server) {
-        HttpsDoor.guard(options, server, capacity, httpOutput);
+        HttpsAcceptor.guard(options, server, capacity, httpOutput);
     }
 
     private ChannelFactory<Channel> prepared(ChannelFactory<? extends Channel> channels) {
@@ -112,7 +112,7 @@ public class GuardedTransport implements Transport {
         }
 
         /**
-         * Removes the pseudo-timeout (see {@link SocketUse}), and the Vert.x defaults for options that are better left
+         * Removes the pseudo-timeout (see {@link SocketPurpose}), and the Vert.x defaults for options that are better left
          * to the kernel.
          */
         private static TcpConfig forSystem(TcpConfig options) {

@@ -1,6 +1,6 @@
 package io.millrace.net;
 
-import io.millrace.api.AccessRefused;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.net.memory.NetworkMemory;
 import io.millrace.protocol.DecodedRequest;
 import io.millrace.protocol.EncodedResponse;
@@ -54,7 +54,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     private final ContextInternal context;
     private final Peer peer;
-    private final Login login;
+    private final ConnectionAuthenticator connectionAuthenticator;
     private final RequestDispatch dispatch;
     private final KafkaEndpoint endpoint;
     private final RequestIntake intake;
@@ -65,8 +65,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     private final ResponseWriter writer;
     private final HeldRequests held;
     private final ResponseQueue responses = new ResponseQueue();
-    private final Farewells farewells = new Farewells();
-    private final TransactionalUse transactions = new TransactionalUse();
+    private final ConnectionCloseHooks connectionCloseHooks = new ConnectionCloseHooks();
+    private final TransactionalClientTracker transactions = new TransactionalClientTracker();
 
     private @Nullable ChannelHandlerContext channel;
 
@@ -84,11 +84,15 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     private boolean drainScheduled;
 
     /** Prepares a socket that has not been read yet. The caller adds the connection to its pipeline. */
-    KafkaConnection(ContextInternal context, Channel socket, Login login, KafkaEndpoint endpoint) {
+    KafkaConnection(
+            ContextInternal context,
+            Channel socket,
+            ConnectionAuthenticator connectionAuthenticator,
+            KafkaEndpoint endpoint) {
         NetworkMemory memory = endpoint.memory();
         this.context = context;
-        this.peer = login.peer();
-        this.login = login;
+        this.peer = connectionAuthenticator.peer();
+        this.connectionAuthenticator = connectionAuthenticator;
         this.endpoint = endpoint;
         this.dispatch = endpoint.dispatch();
         this.quotas = endpoint.newQuotas();
@@ -96,12 +100,12 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
                 endpoint.limits(), memory.requests().decoded().limitBytes());
         this.intake = new RequestIntake(
                 memory, endpoint.allocator(), endpoint.limits().maxFrameBytes(), budget, socket.eventLoop(), this);
-        this.reads = ClientReads.install(socket, intake, login.isEncrypted());
+        this.reads = ClientReads.install(socket, intake, connectionAuthenticator.isEncrypted());
         this.admission =
                 new ResponseAdmission(memory, responses, socket.eventLoop(), this::waitsForMemory, this::drain);
         this.held = new HeldRequests(admission::mayBegin);
         this.writer = new ResponseWriter(
-                new SliceWriter(!login.isEncrypted(), memory.responses()),
+                new SliceWriter(!connectionAuthenticator.isEncrypted(), memory.responses()),
                 budget,
                 admission,
                 memory.requests(),
@@ -183,7 +187,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     @Override
     public Optional<String> lengthViolation(int length) {
-        return login.lengthViolation(length);
+        return connectionAuthenticator.lengthViolation(length);
     }
 
     /** Reclaims memory from a slow client when other connections are waiting for it. */
@@ -204,11 +208,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
     }
 
     private void dispatch(ByteBuf frame) {
-        if (login.takesBareMessages()) {
+        if (connectionAuthenticator.takesBareMessages()) {
             answerBare(frame);
             return;
         }
-        Optional<String> complaint = login.complaint(frame);
+        Optional<String> complaint = connectionAuthenticator.complaint(frame);
         if (complaint.isPresent()) {
             frame.release();
             reject(complaint.get());
@@ -231,7 +235,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
             return;
         }
         int costBytes = RequestCost.of(request.key().id, frame.readableBytes());
-        Exchange exchange = new Exchange(login, request, frame, costBytes, farewells);
+        Exchange exchange = new Exchange(connectionAuthenticator, request, frame, costBytes, connectionCloseHooks);
         budget.admit(costBytes, request.key() == ApiKeys.PRODUCE);
         intake.charge(exchange);
         exchange.countAppends(endpoint.memory().requests().appends());
@@ -255,7 +259,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
      * connection closes.
      */
     private void refuse(Exchange exchange, boolean transactional) {
-        dispatch.refuse(exchange, new AccessRefused(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ENDED));
+        dispatch.refuse(exchange, new RequestDeniedException(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, ENDED));
         if (transactional) {
             exchange.closeConnection(ENDED);
         }
@@ -267,7 +271,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         byte[] message = ByteBufUtil.getBytes(frame);
         frame.release();
         intake.discharge();
-        login.answerBare(message)
+        connectionAuthenticator
+                .answerBare(message)
                 .onComplete(answer -> onEventLoop(() -> {
                     if (answer.failed() || answer.result().isEmpty()) {
                         close();
@@ -411,7 +416,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
 
     /** Closes the connection if its authentication is no longer valid. Must be called on the event loop. */
     void look() {
-        Optional<String> end = closing || ending ? Optional.empty() : login.end();
+        Optional<String> end = closing || ending ? Optional.empty() : connectionAuthenticator.end();
         if (end.isEmpty()) {
             return;
         }
@@ -457,7 +462,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Requ
         intake.close();
         admission.close();
         held.abandon();
-        farewells.run();
+        connectionCloseHooks.run();
         for (Exchange left = responses.take(); left != null; left = responses.take()) {
             if (left.isFinished()) {
                 settle(left);

@@ -1,7 +1,7 @@
 package io.millrace.net;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.ApiWatch;
+import io.millrace.api.RequestObserver;
 import io.millrace.common.Clock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.Listener;
@@ -22,15 +22,15 @@ import java.util.function.Supplier;
  */
 public final class KafkaEndpoint {
     private final List<Listener> listeners;
-    private final Map<String, Gate> gates;
+    private final Map<String, ListenerSecurity> gates;
     private final ConnectionLimits limits;
     private final ByteBufAllocator allocator;
     private final RequestDispatch dispatch;
-    private final ApiWatch watch;
+    private final RequestObserver watch;
     private final NetworkMemory memory;
     private final SlowClientMonitor slowClients;
     private final ConnectionCapacity capacity;
-    private final Admission admission;
+    private final ConnectionAdmission connectionAdmission;
     private final RequestMeters requests;
     private final QuotaMeters quotas;
     private final Clock clock;
@@ -44,7 +44,7 @@ public final class KafkaEndpoint {
      */
     KafkaEndpoint(
             List<Listener> listeners,
-            Map<String, Gate> gates,
+            Map<String, ListenerSecurity> gates,
             ApiTable apis,
             ConnectionLimits limits,
             NetworkMemory memory,
@@ -66,7 +66,7 @@ public final class KafkaEndpoint {
         this.memory = memory;
         this.slowClients = new SlowClientMonitor(memory);
         this.capacity = capacity;
-        this.admission = new Admission(settings);
+        this.connectionAdmission = new ConnectionAdmission(settings);
     }
 
     /**
@@ -79,7 +79,7 @@ public final class KafkaEndpoint {
      */
     public static KafkaEndpoint of(
             BrokerConfig config,
-            Map<String, Gate> gates,
+            Map<String, ListenerSecurity> gates,
             Supplier<BrokerConfig> settings,
             ApiTable apis,
             QuotaMeters quotas,
@@ -113,15 +113,15 @@ public final class KafkaEndpoint {
         return listeners;
     }
 
-    Gate gate(Listener listener) {
-        return gates.getOrDefault(listener.name(), Gate.OPEN);
+    ListenerSecurity gate(Listener listener) {
+        return gates.getOrDefault(listener.name(), ListenerSecurity.OPEN);
     }
 
     ConnectionLimits limits() {
         return limits;
     }
 
-    ApiWatch watch() {
+    RequestObserver watch() {
         return watch;
     }
 
@@ -129,13 +129,13 @@ public final class KafkaEndpoint {
         return dispatch;
     }
 
-    Admission admission() {
-        return admission;
+    ConnectionAdmission admission() {
+        return connectionAdmission;
     }
 
     /** Returns the number of client connections to this broker. */
     public int connectionCount() {
-        return admission.count();
+        return connectionAdmission.count();
     }
 
     /** Returns the bytes held by requests that are still arriving or in flight on this broker. */

@@ -97,8 +97,8 @@ public final class KafkaServerVerticle extends VerticleBase {
         NetSocketInternal socket = (NetSocketInternal) accepted;
         Channel channel = socket.channelHandlerContext().channel();
         Peer peer = Peer.of(channel, listener.name());
-        Gate gate = endpoint.gate(listener);
-        if (!admit(channel, peer, gate.tls().isPresent() ? Kind.KAFKA_TLS : Kind.KAFKA)) {
+        ListenerSecurity listenerSecurity = endpoint.gate(listener);
+        if (!admit(channel, peer, listenerSecurity.tls().isPresent() ? Kind.KAFKA_TLS : Kind.KAFKA)) {
             channel.close();
             return;
         }
@@ -112,24 +112,26 @@ public final class KafkaServerVerticle extends VerticleBase {
             return;
         }
         ChannelPipeline pipeline = channel.pipeline();
-        Login login = gate.login(peer, vertx.getOrCreateContext());
-        login.seenBy(endpoint.watch());
-        if (!gate.isOpen()) {
-            closeIfNotIn(channel, login);
+        ConnectionAuthenticator connectionAuthenticator = listenerSecurity.login(peer, vertx.getOrCreateContext());
+        connectionAuthenticator.seenBy(endpoint.watch());
+        if (!listenerSecurity.isOpen()) {
+            closeIfNotIn(channel, connectionAuthenticator);
         }
-        gate.tls()
-                .ifPresent(port -> pipeline.addFirst("greeting", new TlsGreeting(login, port.names()))
+        listenerSecurity
+                .tls()
+                .ifPresent(port -> pipeline.addFirst(
+                                "greeting", new TlsHandshakeHandler(connectionAuthenticator, port.names()))
                         .addFirst("door", port.door(peer)));
-        if (gate.tls().isPresent()) {
+        if (listenerSecurity.tls().isPresent()) {
             channel.config().setWriteBufferWaterMark(ONE_CHUNK);
             if (pipeline.get(ChunkedWriteHandler.class) == null) {
                 pipeline.addBefore(VERTX_HANDLER, "chunks", new ChunkedWriteHandler());
             }
         }
-        KafkaConnection connection =
-                new KafkaConnection((ContextInternal) vertx.getOrCreateContext(), channel, login, endpoint);
+        KafkaConnection connection = new KafkaConnection(
+                (ContextInternal) vertx.getOrCreateContext(), channel, connectionAuthenticator, endpoint);
         pipeline.addBefore(VERTX_HANDLER, "kafka", connection);
-        gate.policy().ifPresent(policy -> policy.watch(channel, connection::look));
+        listenerSecurity.policy().ifPresent(policy -> policy.watch(channel, connection::look));
     }
 
     /** Counts a connection until it closes, unless a limit rejects it. */
@@ -167,14 +169,14 @@ public final class KafkaServerVerticle extends VerticleBase {
      * Times out a client that stays silent or never completes its handshake, so that it cannot hold a socket forever.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // The timer checks whether there is anything left to do.
-    private void closeIfNotIn(Channel channel, Login login) {
+    private void closeIfNotIn(Channel channel, ConnectionAuthenticator connectionAuthenticator) {
         int patienceMs = endpoint.limits().loginTimeoutMs();
         Runnable look = () -> {
-            if (!login.isIn() && channel.isOpen()) {
+            if (!connectionAuthenticator.isIn() && channel.isOpen()) {
                 log.info(
                         "{}: closing the connection: {} did not complete within {} ms",
-                        login.peer().clientAddress(),
-                        login.awaitsTlsHandshake() ? "the TLS handshake" : "SASL authentication",
+                        connectionAuthenticator.peer().clientAddress(),
+                        connectionAuthenticator.awaitsTlsHandshake() ? "the TLS handshake" : "SASL authentication",
                         patienceMs);
                 channel.close();
             }

@@ -1,7 +1,7 @@
 package io.millrace.net;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiTable;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.common.Clock;
 import io.millrace.metrics.RequestMeters;
 import io.millrace.protocol.DecodedRequest;
@@ -69,7 +69,7 @@ final class RequestDispatch {
     }
 
     /** Completes the exchange with an error, without calling a handler. */
-    void refuse(Exchange exchange, AccessRefused why) {
+    void refuse(Exchange exchange, RequestDeniedException why) {
         fail(exchange, why);
     }
 
@@ -88,7 +88,7 @@ final class RequestDispatch {
         }
         try {
             exchange.askedOf(apis.access());
-            Optional<AccessRefused> obstacle = apis.watch().obstacle(request.key());
+            Optional<RequestDeniedException> obstacle = apis.watch().obstacle(request.key());
             if (obstacle.isPresent()) {
                 return Future.failedFuture(obstacle.get());
             }
@@ -114,7 +114,7 @@ final class RequestDispatch {
 
     private void fail(Exchange exchange, Throwable cause) {
         ApiException told;
-        if (cause instanceof AccessRefused refused) {
+        if (cause instanceof RequestDeniedException refused) {
             log.info("{}: {} was rejected: {}", exchange.clientAddress(), exchange.describe(), refused.getMessage());
             told = refused.error().exception(refused.getMessage());
         } else {

@@ -2,7 +2,7 @@ package io.millrace.net;
 
 import io.millrace.security.keys.PrincipalMapping;
 import io.millrace.security.keys.UnusableKeysException;
-import io.millrace.security.tls.ClientCertificates;
+import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.LoadedKeys;
 import io.millrace.security.tls.TlsSettings;
 import io.millrace.security.tls.UnknownAuthorityException;
@@ -84,7 +84,7 @@ public final class TlsPort {
                     .sslProvider(boring ? SslProvider.OPENSSL : SslProvider.JDK)
                     .protocols(settings.protocols())
                     .clientAuth(clientAuth(settings.clients()));
-            if (settings.clients() != ClientCertificates.NONE) {
+            if (settings.clients() != ClientAuthMode.NONE) {
                 builder.trustManager(keys.trustManager(TlsPort::withAlert));
             }
             if (!ciphers.isEmpty() || !boring) {
@@ -113,7 +113,7 @@ public final class TlsPort {
                 : refused;
     }
 
-    private static ClientAuth clientAuth(ClientCertificates clients) {
+    private static ClientAuth clientAuth(ClientAuthMode clients) {
         return switch (clients) {
             case NONE -> ClientAuth.NONE;
             case REQUESTED -> ClientAuth.OPTIONAL;
@@ -128,6 +128,6 @@ public final class TlsPort {
 
     /** Returns the first handler for a new socket. */
     ChannelHandler door(Peer peer) {
-        return new TlsDoor(context, peer);
+        return new TlsDetector(context, peer);
     }
 }

@@ -11,44 +11,44 @@ import io.millrace.http.admin.AdminNodeResource;
 import io.millrace.http.admin.AdminReassignmentResource;
 import io.millrace.http.admin.AdminTopicResource;
 import io.millrace.http.admin.AdminTransactionResource;
-import io.millrace.http.admin.ConsolePlaces;
+import io.millrace.http.admin.ClusterHealthResource;
+import io.millrace.http.admin.ConsoleAddresses;
 import io.millrace.http.admin.GroupDescriptions;
+import io.millrace.http.admin.GroupOffsetReset;
 import io.millrace.http.admin.HistoryResource;
-import io.millrace.http.admin.PositionReset;
+import io.millrace.http.admin.RebalanceResource;
 import io.millrace.http.admin.ReplicaResource;
 import io.millrace.http.admin.RetentionEffects;
-import io.millrace.http.admin.SpreadResource;
-import io.millrace.http.admin.StandingResource;
 import io.millrace.http.admin.TimelineResource;
-import io.millrace.http.admin.TopicEmptying;
-import io.millrace.http.admin.TopicFigures;
-import io.millrace.http.admin.TopicUse;
-import io.millrace.http.alert.AlertBoard;
-import io.millrace.http.alert.AlertDelivery;
+import io.millrace.http.admin.TopicPurge;
+import io.millrace.http.admin.TopicStats;
+import io.millrace.http.admin.TopicUsage;
+import io.millrace.http.alert.AlertAggregator;
+import io.millrace.http.alert.AlertNotifier;
 import io.millrace.http.alert.AlertResource;
-import io.millrace.http.alert.NodeFindings;
+import io.millrace.http.alert.LocalAlertDetector;
 import io.millrace.http.bridge.TopicViews;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.group.GroupWatchResource;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.group.GroupMonitorResource;
 import io.millrace.http.group.StreamsGroupResource;
 import io.millrace.http.mirror.MirrorResource;
-import io.millrace.http.people.PeopleRoutes;
+import io.millrace.http.people.SecurityRoutes;
 import io.millrace.http.quota.QuotaResource;
 import io.millrace.http.store.DeletedTopicResource;
 import io.millrace.http.store.StoredTopicResource;
 import io.millrace.metrics.Traffic.Counts;
-import io.millrace.mirror.MirrorFindings;
-import io.millrace.node.port.OpenPorts;
-import io.millrace.security.access.AccessControl;
+import io.millrace.mirror.MirrorHealthChecks;
+import io.millrace.node.port.UnauthenticatedPorts;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.service.AccessService;
-import io.millrace.service.figures.NodeInsight;
+import io.millrace.service.figures.BrokerDiagnostics;
 import io.millrace.service.figures.NodeTotals;
 import io.millrace.service.figures.UnavailablePartitions;
 import io.millrace.service.metadata.QuotaService;
 import io.millrace.service.metadata.UserService;
-import io.millrace.tiering.MissingStore;
+import io.millrace.tiering.MissingRemoteStorageAlert;
 import io.millrace.tiering.Tiering;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -71,9 +71,10 @@ final class AdminRoutes {
     /** The services for mutating requests. */
     private final NodeServices changing;
 
-    private final NodeInsight insight;
+    private final BrokerDiagnostics insight;
 
-    AdminRoutes(BrokerConfig config, Clock clock, NodeServices services, NodeServices changing, NodeInsight insight) {
+    AdminRoutes(
+            BrokerConfig config, Clock clock, NodeServices services, NodeServices changing, BrokerDiagnostics insight) {
         this.config = config;
         this.clock = clock;
         this.services = services;
@@ -87,17 +88,17 @@ final class AdminRoutes {
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
-        TopicFigures topicFigures = new TopicFigures(services.cluster(), insight, nodes);
-        TopicUse use = new TopicUse(
+        TopicStats topicStats = new TopicStats(services.cluster(), insight, nodes);
+        TopicUsage use = new TopicUsage(
                 services.cluster(), insight, services.insight(), services.data().producers(), nodes, clock::nowMs);
-        AdminBrokerResource brokers = admin(routes, offsets, forwarded, nodes, topicFigures, use);
+        AdminBrokerResource brokers = admin(routes, offsets, forwarded, nodes, topicStats, use);
         nodes(routes, forwarded, nodes, use);
-        new HistoryResource(topicFigures, insight, services.cluster(), forwarded, nodes, config.nodeId())
+        new HistoryResource(topicStats, insight, services.cluster(), forwarded, nodes, config.nodeId())
                 .addTo(routes, vertx);
-        new StandingResource(
+        new ClusterHealthResource(
                         services.logDirs(),
                         insight.history(),
                         services.disks().reserve(),
@@ -105,7 +106,7 @@ final class AdminRoutes {
                         nodes,
                         config.nodeId())
                 .addTo(routes);
-        new ConsolePlaces(config.http(), nodes, config.nodeId()).addTo(routes);
+        new ConsoleAddresses(config.http(), nodes, config.nodeId()).addTo(routes);
         alerts(vertx, routes, nodes, health, serves);
         new QuotaResource(
                         services.quotas(),
@@ -116,7 +117,7 @@ final class AdminRoutes {
                 .addTo(routes);
         Optional<String> readOnly =
                 config.http().readOnly() ? Optional.of(ReadOnlyServices.SENTENCE) : Optional.empty();
-        EveryNode patient = new EveryNode(forwarded, services.cluster(), MIRROR_TIMEOUT_MS);
+        ScatterGather patient = new ScatterGather(forwarded, services.cluster(), MIRROR_TIMEOUT_MS);
         new MirrorResource(services.mirrors(), services.cluster(), nodes, patient, readOnly).addTo(routes);
         people(vertx, routes);
         return state(brokers, insight.totals());
@@ -126,9 +127,9 @@ final class AdminRoutes {
             RouteTable.Builder routes,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            EveryNode nodes,
-            TopicFigures figures,
-            TopicUse use) {
+            ScatterGather nodes,
+            TopicStats figures,
+            TopicUsage use) {
         NodeServices tentative = services.tentative();
         RetentionEffects effects = new RetentionEffects(
                 services.cluster(),
@@ -156,9 +157,9 @@ final class AdminRoutes {
                         config.nodeId())
                 .addTo(routes);
         new AdminReassignmentResource(services.cluster(), changing.partitions(), tentative.partitions()).addTo(routes);
-        new SpreadResource(services.cluster(), insight.replicas(), nodes).addTo(routes);
+        new RebalanceResource(services.cluster(), insight.replicas(), nodes).addTo(routes);
         GroupDescriptions descriptions = new GroupDescriptions(services.groups(), services.cluster());
-        PositionReset reset = new PositionReset(changing.groups(), descriptions, offsets, services.cluster());
+        GroupOffsetReset reset = new GroupOffsetReset(changing.groups(), descriptions, offsets, services.cluster());
         new AdminGroupResource(
                         changing.groups(),
                         services.coordinators(),
@@ -171,7 +172,7 @@ final class AdminRoutes {
                         descriptions,
                         reset)
                 .addTo(routes);
-        new GroupWatchResource(services.insight(), services.coordinators(), forwarded).addTo(routes);
+        new GroupMonitorResource(services.insight(), services.coordinators(), forwarded).addTo(routes);
         new StreamsGroupResource(services.groups(), services.coordinators(), forwarded).addTo(routes);
         AdminBrokerResource brokers = new AdminBrokerResource(
                 services.cluster(),
@@ -186,14 +187,14 @@ final class AdminRoutes {
     }
 
     /** Routes through which brokers report on themselves and their partitions. */
-    private void nodes(RouteTable.Builder routes, ForwardedRequests forwarded, EveryNode nodes, TopicUse use) {
+    private void nodes(RouteTable.Builder routes, ForwardedRequests forwarded, ScatterGather nodes, TopicUsage use) {
         int nodeId = config.nodeId();
         new AdminNodeResource(services.cluster(), changing.configs(), insight.instances(), forwarded, nodeId)
                 .addTo(routes);
         new ReplicaResource(new TopicViews(services.cluster()), insight, forwarded, nodes, services.doubt(), nodeId)
                 .addTo(routes);
         new TimelineResource(new TopicViews(services.cluster()), insight.times(), nodes).addTo(routes);
-        new TopicEmptying(services.cluster(), changing.data().offsets(), nodes, use, nodeId).addTo(routes);
+        new TopicPurge(services.cluster(), changing.data().offsets(), nodes, use, nodeId).addTo(routes);
         new AdminTransactionResource(
                         changing.transactions(),
                         services.transactionOwners(),
@@ -208,12 +209,12 @@ final class AdminRoutes {
     private void alerts(
             Vertx vertx,
             RouteTable.Builder routes,
-            EveryNode nodes,
+            ScatterGather nodes,
             Supplier<List<HealthCheck>> health,
             BooleanSupplier serves) {
-        NodeFindings here = new NodeFindings(
+        LocalAlertDetector here = new LocalAlertDetector(
                 services.insight(),
-                new MirrorFindings(
+                new MirrorHealthChecks(
                         services.mirrors()::links,
                         services.configs().effective().alerts().afterMs()),
                 () -> services.tables().findings(clock.nowMs()),
@@ -222,19 +223,19 @@ final class AdminRoutes {
                 services.disks().reserve(),
                 lastingMs -> services.tiering()
                         .map(tiering -> tiering.complaints(lastingMs))
-                        .orElseGet(
-                                () -> MissingStore.complaints(services.cluster().image(), config.nodeId())),
+                        .orElseGet(() -> MissingRemoteStorageAlert.complaints(
+                                services.cluster().image(), config.nodeId())),
                 health,
                 clock,
                 clock::nowMs,
                 config.nodeId());
-        AlertBoard board = new AlertBoard(
+        AlertAggregator board = new AlertAggregator(
                 services.cluster(), insight.quorum(), here, services.configs(), nodes, clock, clock::nowMs);
         long intervalMs = config.groups().alerts().checkIntervalMs();
         board.start(vertx, intervalMs);
         BooleanSupplier isOurs = () -> serves.getAsBoolean()
                 && insight.quorum().get().isReporter(services.cluster().image(), config.nodeId());
-        AlertDelivery delivery = new AlertDelivery(
+        AlertNotifier delivery = new AlertNotifier(
                 vertx, board, services.configs(), services.cluster(), clock, clock::nowMs, isOurs, intervalMs);
         delivery.start();
         new AlertResource(board, delivery, changing.configs(), clock::nowMs).addTo(routes);
@@ -242,13 +243,13 @@ final class AdminRoutes {
 
     /** Routes for users and permissions. */
     private void people(Vertx vertx, RouteTable.Builder routes) {
-        AccessControl control = services.access();
-        new PeopleRoutes(
+        AclAuthorizer control = services.access();
+        new SecurityRoutes(
                         vertx,
                         new UserService(changing.metadata(), services.cluster()),
                         new AccessService(changing.metadata(), services.cluster(), control),
                         control,
-                        OpenPorts.withoutLogin(config),
+                        UnauthenticatedPorts.withoutLogin(config),
                         config.listeners().stream()
                                 .map(config::protocol)
                                 .filter(SecurityProtocol::hasLogin)

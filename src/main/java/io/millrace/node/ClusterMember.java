@@ -1,35 +1,35 @@
 package io.millrace.node;
 
-import io.millrace.node.Foundation.ClusterPart;
+import io.millrace.node.BrokerResources.ClusterPart;
 import io.millrace.node.member.BrokerLifecycle;
-import io.millrace.node.member.HeldUpWatch;
-import io.millrace.node.member.MajorityWatch;
-import io.millrace.node.member.RightsInDoubt;
-import io.millrace.node.member.Standstill;
+import io.millrace.node.member.MajorityMonitor;
+import io.millrace.node.member.MetadataStallWatchdog;
+import io.millrace.node.member.ProcessPauseDetector;
+import io.millrace.node.member.StaleAclGuard;
 
 /**
  * The components that only a clustered broker has: replication, rejection of commits while partitioned from the
  * majority, and activation and controlled shutdown. Confined to the threads that start and stop the broker.
  */
 final class ClusterMember {
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final NodeMetadata metadata;
     private final ClusterPart part;
-    private final MajorityWatch majority;
+    private final MajorityMonitor majority;
     private final Replication replication;
     private final NodePartitions partitions;
     private final BrokerLifecycle lifecycle;
 
-    ClusterMember(NodeBasis node, NodeMetadata metadata, OpenPartitions open, ClusterPart part) {
+    ClusterMember(BrokerContext node, NodeMetadata metadata, OpenPartitions open, ClusterPart part) {
         this.node = node;
         this.metadata = metadata;
         this.part = part;
-        Standstill standstill = new Standstill(node.clock());
-        standstill.watch(node.vertx());
-        this.majority = new MajorityWatch(part.membership(), metadata.controller(), standstill);
+        ProcessPauseDetector processPauseDetector = new ProcessPauseDetector(node.clock());
+        processPauseDetector.watch(node.vertx());
+        this.majority = new MajorityMonitor(part.membership(), metadata.controller(), processPauseDetector);
         metadata.tell(majority);
         this.replication = new Replication(node, metadata.controller(), open, part, majority);
-        RightsInDoubt rights = new RightsInDoubt(
+        StaleAclGuard rights = new StaleAclGuard(
                 node.vertx(),
                 node.clock(),
                 part.membership(),
@@ -39,7 +39,8 @@ final class ClusterMember {
                 node.config().accessControlled());
         rights.watch();
         this.partitions = new NodePartitions(node, metadata, open, replication.partitions(), rights);
-        HeldUpWatch heldUp = new HeldUpWatch(part.membership(), metadata.controller(), node.clock(), part.leave());
+        MetadataStallWatchdog heldUp =
+                new MetadataStallWatchdog(part.membership(), metadata.controller(), node.clock(), part.leave());
         replication.partitions().whileDiskHangs(heldUp::diskHangs);
         this.lifecycle = new BrokerLifecycle(part.registration());
     }

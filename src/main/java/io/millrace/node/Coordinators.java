@@ -1,9 +1,9 @@
 package io.millrace.node;
 
 import io.millrace.cluster.runtime.ControllerVerticle;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.peer.PeerCalls;
-import io.millrace.service.term.TermConfirmation;
+import io.millrace.service.term.LeaderEpochConfirmation;
 import io.millrace.service.transaction.BlockProducerIds;
 import io.millrace.service.transaction.TransactionMarkers;
 
@@ -13,10 +13,10 @@ import io.millrace.service.transaction.TransactionMarkers;
  * commits through the group coordinator. Confined to the startup thread.
  */
 final class Coordinators {
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final NodeMetadata metadata;
     private final BlockProducerIds producerIds;
-    private final TermConfirmation terms;
+    private final LeaderEpochConfirmation terms;
     private final TransactionCoordination transactions;
     private final ShareCoordination shares;
     private final GroupCoordination groups;
@@ -24,14 +24,14 @@ final class Coordinators {
     private final TableCoordination tables;
     private final TransactionMarkers markers;
 
-    Coordinators(NodeBasis node, NodeMetadata metadata, PartitionDirectory directory) {
+    Coordinators(BrokerContext node, NodeMetadata metadata, HostedPartitions directory) {
         this.node = node;
         this.metadata = metadata;
         ControllerVerticle cluster = metadata.controller();
         this.producerIds = new BlockProducerIds(
                 cluster, metadata.decisions(), () -> cluster.image().mirrors().firstProducerId());
         PeerCalls peers = Peers.of(node.foundation(), node.nodeId());
-        this.terms = new TermConfirmation(node.clock(), cluster, cluster, directory, peers);
+        this.terms = new LeaderEpochConfirmation(node.clock(), cluster, cluster, directory, peers);
         ShardHosts hosts = new ShardHosts(node, directory, terms);
         this.transactions = new TransactionCoordination(node, hosts, cluster, peers, producerIds);
         this.shares = new ShareCoordination(node, hosts, cluster);
@@ -61,7 +61,7 @@ final class Coordinators {
 
     /** Makes the coordinators stop before everything started so far. */
     void endFirst() {
-        StartSteps steps = node.steps();
+        StartupSteps steps = node.steps();
         steps.done("the share coordinator", () -> shares.stop().await());
         steps.done("the group coordinator", () -> groups.stop().await());
         steps.done("the transaction coordinator", () -> transactions.stop().await());

@@ -18,8 +18,8 @@ import io.millrace.coordinator.group.watch.AlertRules;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.service.group.DeletedTopicOffsets;
+import io.millrace.service.group.GroupMonitor;
 import io.millrace.service.group.GroupService;
-import io.millrace.service.group.GroupWatch;
 import io.millrace.service.group.HostedGroupService;
 import io.millrace.service.group.ImageGroupTimings;
 import io.millrace.service.group.ImageStreamsSettings;
@@ -46,7 +46,7 @@ final class GroupCoordination {
     private final CoordinatorHosting<GroupEvent> hosting;
 
     GroupCoordination(
-            NodeBasis node, ShardHosts hosts, TransactionVerification transactions, ShareCoordination shares) {
+            BrokerContext node, ShardHosts hosts, TransactionVerification transactions, ShareCoordination shares) {
         BrokerConfig config = node.config();
         this.vertx = node.vertx();
         this.clock = node.clock();
@@ -101,7 +101,7 @@ final class GroupCoordination {
     }
 
     /** Creates the group monitor without starting it. */
-    GroupWatch watch(GroupService service, LogViews logs, RaisedAlerts raised) {
+    GroupMonitor watch(GroupService service, LogViews logs, RaisedAlerts raised) {
         GroupConfig.Alerts alerts = config.alerts();
         AlertRules rules = new AlertRules(
                 alerts.lagRecords(),
@@ -110,7 +110,7 @@ final class GroupCoordination {
                 alerts.rebalancesPerHour(),
                 alerts.clearMs(),
                 alerts.stalledMs());
-        return new GroupWatch(vertx, clock, service, hosting.directory(), logs, rules, raised, heap.maxHeapBytes());
+        return new GroupMonitor(vertx, clock, service, hosting.directory(), logs, rules, raised, heap.maxHeapBytes());
     }
 
     /**

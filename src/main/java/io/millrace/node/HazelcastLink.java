@@ -4,9 +4,9 @@ import io.millrace.cluster.ClusterStore;
 import io.millrace.cluster.hazelcast.ClusterSettings;
 import io.millrace.cluster.hazelcast.HazelcastClusterStore;
 import io.millrace.cluster.hazelcast.HazelcastNode;
-import io.millrace.cluster.hazelcast.MetNodes;
-import io.millrace.cluster.hazelcast.RegisterNeed;
-import io.millrace.cluster.journal.MetadataJournal;
+import io.millrace.cluster.hazelcast.KnownPeersFile;
+import io.millrace.cluster.hazelcast.RegisterMode;
+import io.millrace.cluster.journal.FileMetadataLog;
 import io.millrace.common.Clock;
 import io.millrace.common.ListenException;
 import io.millrace.config.BrokerConfig;
@@ -15,10 +15,10 @@ import io.millrace.net.member.MemberSockets;
 import io.millrace.net.member.MemberTransport;
 import io.millrace.net.memory.ConnectionCapacity;
 import io.millrace.node.address.ClusterAddress;
-import io.millrace.node.port.PrivateCluster;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.node.port.InterBrokerTls;
+import io.millrace.security.tls.SocketPurpose;
 import io.millrace.storage.directory.DirectoryContents;
-import io.millrace.storage.directory.NewDirectories;
+import io.millrace.storage.directory.RestoreDirectories;
 import io.millrace.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -58,20 +58,20 @@ final class HazelcastLink {
             ClusterAddress own,
             Clock clock,
             RandomGenerator random,
-            StartSteps steps,
+            StartupSteps steps,
             Telemetry telemetry,
             ConnectionCapacity connections,
             Consumer<Vertx> beforeMetadata,
             Consumer<Supplier<String>> onWaiting,
             Consumer<String> onLost)
             throws IOException {
-        NewDirectories.requireFinished(config.logDirs());
+        RestoreDirectories.requireFinished(config.logDirs());
         DirectoryContents.look(config.logDirs(), config.nodeId()); // Fail before the other brokers see this one.
-        Optional<PrivateCluster> secured = PrivateCluster.of(config, own, clock);
-        MetadataJournal journal = MetadataJournal.open(config.logDirs().get(0));
+        Optional<InterBrokerTls> secured = InterBrokerTls.of(config, own, clock);
+        FileMetadataLog journal = FileMetadataLog.open(config.logDirs().get(0));
         steps.done("the metadata log", journal::close);
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());
-        MetNodes met = MetNodes.in(config.logDirs().get(0));
+        KnownPeersFile met = KnownPeersFile.in(config.logDirs().get(0));
         HazelcastNode node = HazelcastNode.start(
                 new ClusterSettings(
                         config.nodeId(),
@@ -81,8 +81,8 @@ final class HazelcastLink {
                         own.port(),
                         config.cluster().nodes(),
                         config.cluster().hazelcast(),
-                        secured.map(PrivateCluster::members),
-                        RegisterNeed.of(journal.tail()),
+                        secured.map(InterBrokerTls::members),
+                        RegisterMode.of(journal.tail()),
                         Optional.of(met)),
                 clock);
         steps.done("cluster membership", node::close);
@@ -91,8 +91,8 @@ final class HazelcastLink {
         EventBusOptions eventBus = options.getEventBusOptions()
                 .setHost(own.host())
                 .setPort(config.cluster().messagesPort());
-        Optional<MemberSockets> sockets = secured.map(PrivateCluster::sockets);
-        eventBus.setTcpUserTimeout(SocketUse.BETWEEN_NODES.userTimeout())
+        Optional<MemberSockets> sockets = secured.map(InterBrokerTls::sockets);
+        eventBus.setTcpUserTimeout(SocketPurpose.BETWEEN_NODES.userTimeout())
                 .setConnectTimeout(CONNECT_MS)
                 .setClusterPingInterval(PING_MS)
                 .setClusterPingReplyInterval(PONG_MS);

@@ -10,19 +10,19 @@ import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.HttpAccess;
-import io.millrace.http.admin.HealthFigures;
+import io.millrace.http.admin.HealthMetrics;
 import io.millrace.http.admin.MetricsResource;
-import io.millrace.http.server.HttpGate;
+import io.millrace.http.server.HttpAuthMechanisms;
+import io.millrace.http.server.HttpServerState;
 import io.millrace.http.server.HttpTls;
-import io.millrace.http.server.HttpUsers;
 import io.millrace.http.server.HttpVerticle;
-import io.millrace.metrics.FigureSource;
+import io.millrace.metrics.MetricsSource;
 import io.millrace.net.TlsPort;
 import io.millrace.node.memory.HeapReport;
-import io.millrace.node.port.OpenPorts;
 import io.millrace.node.port.PortSecurity;
-import io.millrace.security.login.KnownUsers;
-import io.millrace.service.figures.NodeInsight;
+import io.millrace.node.port.UnauthenticatedPorts;
+import io.millrace.security.login.ListenerUserDirectory;
+import io.millrace.service.figures.BrokerDiagnostics;
 import io.millrace.service.metadata.UserService;
 import io.millrace.storage.directory.LogManager.LogDirState;
 import io.millrace.telemetry.Telemetry;
@@ -53,7 +53,7 @@ final class HttpApi {
     private final PortSecurity security;
     private final HeapReport heapReport;
     private final Optional<HttpTls> tls;
-    private final HttpGate gate = new HttpGate();
+    private final HttpServerState gate = new HttpServerState();
     private final HttpMemory memory;
     private final List<HttpVerticle> servers = new ArrayList<>();
     private final Optional<HttpVerticle> registry;
@@ -133,15 +133,16 @@ final class HttpApi {
      * @throws io.millrace.common.ListenException with a user-facing message
      */
     List<String> open(
-            Foundation base,
+            BrokerResources base,
             NodeServices services,
-            NodeInsight insight,
+            BrokerDiagnostics insight,
             Telemetry telemetry,
-            List<FigureSource> figures) {
+            List<MetricsSource> figures) {
         Future.all(listening).await();
-        List<FigureSource> sources = new ArrayList<>(figures);
+        List<MetricsSource> sources = new ArrayList<>(figures);
         sources.add(heapReport);
-        List<HealthCheck> openPorts = OpenPorts.checks(config); // Computed once, because it may need DNS lookups.
+        List<HealthCheck> openPorts =
+                UnauthenticatedPorts.checks(config); // Computed once, because it may need DNS lookups.
         Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
         RouteTable routes = new HttpRoutes(config, clock, random, memory, services, insight)
                 .table(
@@ -151,8 +152,8 @@ final class HttpApi {
                         health,
                         gate::isOpen);
         UserService accounts = new UserService(services.metadata(), services.cluster());
-        HttpUsers users = HttpUsers.of(
-                        new KnownUsers(accounts::users, security.passwords(config)),
+        HttpAuthMechanisms users = HttpAuthMechanisms.of(
+                        new ListenerUserDirectory(accounts::users, security.passwords(config)),
                         security.issuerOfHttp(),
                         accounts::endSessions,
                         clock)
@@ -172,16 +173,16 @@ final class HttpApi {
     private List<String> addresses() {
         List<String> addresses = new ArrayList<>();
         addresses.add((tls.isPresent() ? "https " : "http ") + http.host() + ":"
-                + servers.get(0).boundPort() + OpenPorts.markOfHttp(config));
+                + servers.get(0).boundPort() + UnauthenticatedPorts.markOfHttp(config));
         registry.ifPresent(server -> addresses.add("schema registry " + http.host() + ":" + server.boundPort()));
         return addresses;
     }
 
     /** JVM metrics are bound in the background, so only a very early scrape has to wait for them. */
     private static MetricsResource metrics(
-            Vertx vertx, Telemetry telemetry, List<FigureSource> figures, Supplier<List<HealthCheck>> health) {
-        List<FigureSource> all = new ArrayList<>(figures);
-        all.add(new HealthFigures(health));
+            Vertx vertx, Telemetry telemetry, List<MetricsSource> figures, Supplier<List<HealthCheck>> health) {
+        List<MetricsSource> all = new ArrayList<>(figures);
+        all.add(new HealthMetrics(health));
         Future<Void> bound = vertx.executeBlocking(
                 () -> {
                     telemetry.bind(all);
@@ -191,7 +192,7 @@ final class HttpApi {
         return new MetricsResource(vertx, bound, telemetry::scrape);
     }
 
-    private List<HealthCheck> health(Foundation base, NodeServices services, List<HealthCheck> openPorts) {
+    private List<HealthCheck> health(BrokerResources base, NodeServices services, List<HealthCheck> openPorts) {
         List<HealthCheck> checks = new ArrayList<>();
         for (LogDirState directory : base.logs().directories()) {
             checks.add(directory

@@ -13,23 +13,23 @@ import io.millrace.http.bridge.ProduceResource;
 import io.millrace.http.bridge.RecordResource;
 import io.millrace.http.bridge.TopicResource;
 import io.millrace.http.bridge.TopicViews;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.console.ConsoleRoutes;
-import io.millrace.http.consumers.ConsumerCalls;
 import io.millrace.http.consumers.ConsumerHub;
 import io.millrace.http.consumers.ConsumerResource;
-import io.millrace.http.decoding.RecordEncoding;
+import io.millrace.http.consumers.InternalConsumerClient;
+import io.millrace.http.decoding.RecordEncoder;
 import io.millrace.http.iceberg.CatalogResource;
 import io.millrace.http.iceberg.FileResource;
 import io.millrace.http.iceberg.TableKeys;
 import io.millrace.http.iceberg.TableResource;
 import io.millrace.http.iceberg.TableSchemaAccess;
-import io.millrace.http.letters.LetterRoutes;
+import io.millrace.http.letters.DeadLetterRoutes;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.schema.SchemaResource;
 import io.millrace.http.search.RecordLookup;
@@ -38,8 +38,8 @@ import io.millrace.http.shares.ShareGroupResource;
 import io.millrace.http.stream.BulkResource;
 import io.millrace.http.stream.TopicStreamResource;
 import io.millrace.peer.PeerCalls;
-import io.millrace.service.data.PacedAppends;
-import io.millrace.service.figures.NodeInsight;
+import io.millrace.service.data.ThrottledProduceService;
+import io.millrace.service.figures.BrokerDiagnostics;
 import io.millrace.service.metadata.TopicAutoCreation;
 import io.millrace.service.metadata.UserService;
 import io.vertx.core.Future;
@@ -68,7 +68,7 @@ final class HttpRoutes {
     /** The services for mutating requests. They reject every change if the HTTP API is read-only. */
     private final NodeServices changing;
 
-    private final NodeInsight insight;
+    private final BrokerDiagnostics insight;
 
     HttpRoutes(
             BrokerConfig config,
@@ -76,7 +76,7 @@ final class HttpRoutes {
             RandomGenerator random,
             HttpMemory memory,
             NodeServices services,
-            NodeInsight insight) {
+            BrokerDiagnostics insight) {
         this.insight = insight;
         this.random = random;
         this.config = config;
@@ -94,7 +94,7 @@ final class HttpRoutes {
             BooleanSupplier serves) {
         int nodeId = config.nodeId();
         RoutedAppends appends = new RoutedAppends(
-                new PacedAppends(changing.data().produce(), vertx), services.cluster(), peers, nodeId);
+                new ThrottledProduceService(changing.data().produce(), vertx), services.cluster(), peers, nodeId);
         RoutedReads reads = new RoutedReads(services.data().fetch(), services.cluster(), peers, nodeId, clock);
         RoutedOffsets offsets = new RoutedOffsets(services.data().offsets(), services.cluster(), peers, nodeId);
         ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
@@ -115,16 +115,16 @@ final class HttpRoutes {
                 producer,
                 reads,
                 offsets,
-                new RecordEncoding(services.schemas().lookup(), registry::register, encoders));
+                new RecordEncoder(services.schemas().lookup(), registry::register, encoders));
         WorkerExecutor searchers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
         search(vertx, routes, reads, offsets, producer, searchers);
-        EveryNode nodes = new EveryNode(forwarded, services.cluster(), NODE_TIMEOUT_MS);
+        ScatterGather nodes = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
         RoutedShares shares = new RoutedShares(
                 config.http().readOnly() ? ReadOnlyServices.shares(services.shares()) : services.shares(),
                 services.cluster(),
                 peers,
                 nodeId);
-        ConsumerCalls calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
+        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
         Optional<String> readOnly =
                 config.http().readOnly() ? Optional.of(ReadOnlyServices.SENTENCE) : Optional.empty();
         new ShareGroupResource(
@@ -136,7 +136,7 @@ final class HttpRoutes {
                         nodes,
                         readOnly)
                 .addTo(routes);
-        new LetterRoutes(new LetterRoutes.Ports(
+        new DeadLetterRoutes(new DeadLetterRoutes.Ports(
                         vertx,
                         clock,
                         searchers,
@@ -183,8 +183,8 @@ final class HttpRoutes {
             RoutedReads reads,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            EveryNode nodes) {
-        TableOffice.Open tables =
+            ScatterGather nodes) {
+        TableServices.Open tables =
                 services.tables().open(peers, reads, offsets, services.schemas().lookup(), services.configs());
         UserService accounts = new UserService(services.metadata(), services.cluster());
         Supplier<Future<String>> secret =
@@ -201,7 +201,7 @@ final class HttpRoutes {
             RecordProducer producer,
             RoutedReads reads,
             RoutedOffsets offsets,
-            RecordEncoding encoding) {
+            RecordEncoder encoding) {
         TopicAutoCreation named = new TopicAutoCreation(services.cluster(), changing.topics(), services.configs());
         new BulkResource(named, producer, memory, config.http().maxBodyBytes()).addTo(routes);
         new TopicResource(services.cluster(), changing.topics(), services.configs(), offsets, BuildVersion.text())
@@ -238,13 +238,13 @@ final class HttpRoutes {
         new RecordLookup(services.cluster(), reads, services.schemas().lookup(), workers, clock).addTo(routes);
     }
 
-    private ConsumerCalls consumers(
+    private InternalConsumerClient consumers(
             Vertx vertx,
             RouteTable.Builder routes,
             RoutedReads reads,
             RoutedOffsets offsets,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             RoutedShares shares) {
         ConsumerHub hub = new ConsumerHub(
                 new ConsumerHub.Ports(

@@ -1,24 +1,24 @@
 package io.millrace.node;
 
+import io.millrace.adoption.KafkaLeaderEpochWriter;
 import io.millrace.adoption.KafkaMetadata;
+import io.millrace.adoption.KafkaMetadataImport;
 import io.millrace.adoption.KafkaMetadataLog;
-import io.millrace.adoption.KafkaTakeover;
-import io.millrace.adoption.TermsForKafka;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterStore;
 import io.millrace.cluster.CommitOutcome;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.MetadataChange.KafkaTakenOver;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
-import io.millrace.cluster.journal.JournalClusterStore;
+import io.millrace.cluster.journal.StandaloneClusterStore;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.BrokerConfig;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.storage.directory.DirectoryContents;
-import io.millrace.storage.directory.ReturnedLogs;
+import io.millrace.storage.directory.KafkaRollbackRepair;
 import io.millrace.storage.directory.StorageException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -66,7 +66,7 @@ final class KafkaDirectories {
         for (Path place : places) {
             found = found.isPresent() ? found : KafkaMetadataLog.in(place);
         }
-        if (found.isEmpty() || JournalClusterStore.exists(config.logDirs().get(0))) {
+        if (found.isEmpty() || StandaloneClusterStore.exists(config.logDirs().get(0))) {
             return new KafkaDirectories(config, found, Optional.empty());
         }
         requireOurs(config);
@@ -124,12 +124,12 @@ final class KafkaDirectories {
         KafkaMetadata theirs = metadata.isPresent() ? metadata.get() : readWhole(metadataLog.get(), config.nodeId());
         boolean again = !state.image().clusterId().isEmpty();
         if (again || !DirectoryContents.look(config.logDirs(), config.nodeId()).stoppedCleanly()) {
-            ReturnedLogs.forgetEpochs(config.logDirs());
+            KafkaRollbackRepair.forgetEpochs(config.logDirs());
         }
         if (again) {
             bringBackStrays(state);
         }
-        Decision<KafkaLegacy> decision = KafkaTakeover.decide(state, theirs, config.nodeId());
+        Decision<ImportedKafkaMetadata> decision = KafkaMetadataImport.decide(state, theirs, config.nodeId());
         if (!(store.commit(decision.changes(), state.image().version()) instanceof CommitOutcome.Committed)) {
             throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
         }
@@ -137,7 +137,7 @@ final class KafkaDirectories {
                 "Imported Kafka's metadata from {}: {} topics and all configs",
                 metadataLog.get().directory(),
                 theirs.topics().size());
-        List<String> idle = IdleRecords.names(
+        List<String> idle = UnusedKafkaMetadata.names(
                 decision.reply().records(),
                 decision.changes(),
                 config.accessControlled(),
@@ -154,14 +154,14 @@ final class KafkaDirectories {
      */
     void tellOfTerms(ClusterStore store, ClusterImage before) throws IOException {
         ClusterState state = store.state();
-        if (metadataLog.isEmpty() || state.legacy().equals(KafkaLegacy.NONE)) {
+        if (metadataLog.isEmpty() || state.legacy().equals(ImportedKafkaMetadata.NONE)) {
             return;
         }
         try {
-            Optional<TermsForKafka> terms = TermsForKafka.between(
-                    metadataLog.get(), KafkaTakeover.topics(state.legacy()), before, state.image());
+            Optional<KafkaLeaderEpochWriter> terms = KafkaLeaderEpochWriter.between(
+                    metadataLog.get(), KafkaMetadataImport.topics(state.legacy()), before, state.image());
             if (terms.isPresent()) {
-                KafkaLegacy next = state.legacy()
+                ImportedKafkaMetadata next = state.legacy()
                         .alsoOf(metadataLog.get().state(), terms.get().stateAfter());
                 store.commit(List.of(new KafkaTakenOver(next)), state.image().version());
                 terms.get().write();
@@ -178,7 +178,7 @@ final class KafkaDirectories {
     private void bringBackStrays(ClusterState state) throws IOException {
         Map<TopicId, String> topics = state.image().topicsById().values().stream()
                 .collect(Collectors.toMap(TopicRegistration::id, TopicRegistration::name));
-        List<Path> back = ReturnedLogs.bringBack(config.logDirs(), topics);
+        List<Path> back = KafkaRollbackRepair.bringBack(config.logDirs(), topics);
         if (!back.isEmpty()) {
             log.info("Restored logs that Kafka had marked as stray because it did not know their topics: {}", back);
         }

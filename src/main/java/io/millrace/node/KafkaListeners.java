@@ -2,14 +2,14 @@ package io.millrace.node;
 
 import io.millrace.config.ConnectionConfig;
 import io.millrace.config.Listener;
-import io.millrace.metrics.FigureSource;
+import io.millrace.metrics.MetricsSource;
 import io.millrace.net.KafkaEndpoint;
 import io.millrace.net.KafkaServerVerticle;
 import io.millrace.net.memory.ConnectionCapacity;
 import io.millrace.net.memory.FrameSpool;
 import io.millrace.net.memory.NetworkMemory;
-import io.millrace.node.port.OpenPorts;
 import io.millrace.node.port.PortSecurity;
+import io.millrace.node.port.UnauthenticatedPorts;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,13 +24,13 @@ import org.slf4j.LoggerFactory;
 final class KafkaListeners {
     private static final Logger log = LoggerFactory.getLogger(KafkaListeners.class);
 
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final NodeMetadata metadata;
     private final PortSecurity security;
     private final KafkaEndpoint endpoint;
 
     KafkaListeners(
-            NodeBasis node,
+            BrokerContext node,
             NodeMetadata metadata,
             PortSecurity security,
             NodeServices services,
@@ -50,7 +50,7 @@ final class KafkaListeners {
                 node.clock());
     }
 
-    private static NetworkMemory memory(NodeBasis node) {
+    private static NetworkMemory memory(BrokerContext node) {
         ConnectionConfig config = node.config().connections();
         FrameSpool spool = new FrameSpool(node.config().logDirs(), config.maxSpoolBytes());
         // Not a Vert.x worker, whose interrupt would close the file. Each connection has at most one operation queued.
@@ -91,7 +91,7 @@ final class KafkaListeners {
     }
 
     /** Metrics for request and response memory, and for connections that are waiting for it or were rejected. */
-    static FigureSource memoryFigures(KafkaEndpoint endpoint) {
+    static MetricsSource memoryFigures(KafkaEndpoint endpoint) {
         NetworkMemory memory = endpoint.memory();
         return out -> {
             out.gauge("millrace_response_bytes", "Bytes held by responses that clients have not yet read")
@@ -114,7 +114,8 @@ final class KafkaListeners {
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
             Listener listener = node.config().listeners().get(i);
-            addresses.add("kafka " + listener.host() + ":" + ports.get(i) + OpenPorts.mark(node.config(), listener));
+            addresses.add("kafka " + listener.host() + ":" + ports.get(i)
+                    + UnauthenticatedPorts.mark(node.config(), listener));
         }
         return addresses;
     }

@@ -1,10 +1,10 @@
 package io.millrace.node;
 
-import io.millrace.audit.AuditTrail;
-import io.millrace.cli.start.NewLogin;
+import io.millrace.audit.AuditLog;
+import io.millrace.cli.start.InitialCredentials;
 import io.millrace.cli.start.RunningNode;
 import io.millrace.cli.terminal.BuildVersion;
-import io.millrace.cluster.UndecidedCommit;
+import io.millrace.cluster.CommitUnknownException;
 import io.millrace.cluster.hazelcast.HazelcastNode;
 import io.millrace.cluster.journal.NewerVersionException;
 import io.millrace.common.Clock;
@@ -13,17 +13,17 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.http.RouteTable;
 import io.millrace.logging.LogFormat;
 import io.millrace.logging.LogSettings;
-import io.millrace.metrics.FigureSource;
+import io.millrace.metrics.MetricsSource;
 import io.millrace.net.GuardedTransport;
 import io.millrace.net.KafkaEndpoint;
 import io.millrace.net.memory.ConnectionCapacity;
-import io.millrace.node.address.AddressSearch;
 import io.millrace.node.address.ClusterAddress;
+import io.millrace.node.address.ClusterAddressSelector;
 import io.millrace.node.memory.HeapMonitor;
-import io.millrace.node.port.OpenPorts;
 import io.millrace.node.port.PortSecurity;
+import io.millrace.node.port.UnauthenticatedPorts;
 import io.millrace.partition.housekeeping.Housekeeping;
-import io.millrace.service.figures.NodeInsight;
+import io.millrace.service.figures.BrokerDiagnostics;
 import io.millrace.tables.DeletedTopics;
 import io.millrace.telemetry.Telemetry;
 import io.vertx.core.Promise;
@@ -52,15 +52,15 @@ public final class MillraceBroker implements RunningNode {
     private final BrokerConfig config;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
-    private final StartSteps steps = new StartSteps();
+    private final StartupSteps steps = new StartupSteps();
     private final List<String> addresses = new ArrayList<>();
-    private Optional<NewLogin> newLogin = Optional.empty();
+    private Optional<InitialCredentials> newLogin = Optional.empty();
     private final Promise<String> restartWanted = Promise.promise();
     private final Telemetry telemetry = new Telemetry();
     private final HeapBudget heap;
     private final HeapMonitor heapMonitor;
     private final ConnectionCapacity connections;
-    private final AuditTrail trail;
+    private final AuditLog trail;
     private final PortSecurity security;
     private final HttpApi http;
 
@@ -70,7 +70,7 @@ public final class MillraceBroker implements RunningNode {
         this.heap = new HeapBudget(Runtime.getRuntime().maxMemory(), config.heapLimits());
         this.connections = ConnectionCapacity.of(heap, clock);
         this.heapMonitor = new HeapMonitor(heap, config.logDirs().get(0), clock, exit);
-        this.trail = new AuditTrail(config.audit(), config.nodeId(), BuildVersion.text(), clock);
+        this.trail = new AuditLog(config.audit(), config.nodeId(), BuildVersion.text(), clock);
         this.security = new PortSecurity(config, clock);
         this.http = new HttpApi(config, security, heap, heapMonitor.report(), clock, random);
     }
@@ -92,7 +92,7 @@ public final class MillraceBroker implements RunningNode {
         LogSettings.apply(config.logsJson() ? LogFormat.JSON : LogFormat.TEXT);
         config.withoutEffect().ifPresent(log::warn);
         config.trailingComments().ifPresent(log::warn);
-        OpenPorts.warning(config).ifPresent(log::warn);
+        UnauthenticatedPorts.warning(config).ifPresent(log::warn);
         boolean alone = config.cluster().isStandalone();
         return start(config, clock, exit, alone ? MillraceBroker::alone : MillraceBroker::join);
     }
@@ -102,7 +102,7 @@ public final class MillraceBroker implements RunningNode {
         return start(config, clock, SHARED_PROCESS, broker -> {
             broker.listenForHttp(link.vertx());
             ClusterAddress own = ClusterAddress.of(InetAddress.getLoopbackAddress(), 0);
-            return new ClusterStart(config, clock, broker.random, broker.heap, link).found(own, broker.steps);
+            return new ClusterBootstrap(config, clock, broker.random, broker.heap, link).found(own, broker.steps);
         });
     }
 
@@ -122,7 +122,7 @@ public final class MillraceBroker implements RunningNode {
             } catch (IOException | RuntimeException failed) {
                 broker.heapMonitor.exitIfOutOfHeap(failed);
                 boolean isLost = broker.restartWanted.future().isComplete()
-                        || failed instanceof UndecidedCommit
+                        || failed instanceof CommitUnknownException
                         || HazelcastNode.isRegrouping(failed);
                 broker.steps.undo();
                 if (!isLost || failed instanceof NewerVersionException) {
@@ -138,19 +138,19 @@ public final class MillraceBroker implements RunningNode {
         return http.routes().orElseThrow();
     }
 
-    private Foundation alone() throws IOException {
+    private BrokerResources alone() throws IOException {
         Vertx vertx = telemetry
                 .vertx(EventLoops.options(config))
                 .withTransport(new GuardedTransport(connections))
                 .build();
         steps.done("the event loops", () -> vertx.close().await());
         listenForHttp(vertx);
-        return StandaloneStart.found(vertx, config, clock, random, heap, steps);
+        return StandaloneBootstrap.found(vertx, config, clock, random, heap, steps);
     }
 
-    private Foundation join() throws IOException {
-        ClusterAddress own = new AddressSearch(clock).find(config);
-        OpenPorts.warningOfCluster(config).ifPresent(warning -> log.warn("This broker is {}", warning));
+    private BrokerResources join() throws IOException {
+        ClusterAddress own = new ClusterAddressSelector(clock).find(config);
+        UnauthenticatedPorts.warningOfCluster(config).ifPresent(warning -> log.warn("This broker is {}", warning));
         ClusterLink link = HazelcastLink.open(
                 config,
                 own,
@@ -162,7 +162,7 @@ public final class MillraceBroker implements RunningNode {
                 this::listenForHttp,
                 http::tellOfWaiting,
                 restartWanted::tryComplete);
-        return new ClusterStart(config, clock, random, heap, link).found(own, steps);
+        return new ClusterBootstrap(config, clock, random, heap, link).found(own, steps);
     }
 
     private void listenForHttp(Vertx vertx) {
@@ -175,7 +175,7 @@ public final class MillraceBroker implements RunningNode {
     /** The part of startup that differs between a standalone and a clustered broker. */
     @FunctionalInterface
     private interface Groundwork {
-        Foundation lay(MillraceBroker broker) throws IOException;
+        BrokerResources lay(MillraceBroker broker) throws IOException;
     }
 
     /**
@@ -183,14 +183,14 @@ public final class MillraceBroker implements RunningNode {
      * undoes the registered steps in reverse. Coordinators, replication and reads register their steps after the
      * metadata, so that they stop before it.
      */
-    private void start(Foundation base) throws IOException {
-        NodeBasis node = new NodeBasis(config, clock, random, steps, base, heap);
+    private void start(BrokerResources base) throws IOException {
+        BrokerContext node = new BrokerContext(config, clock, random, steps, base, heap);
         NodeMetadata metadata = new NodeMetadata(node);
         OpenPartitions open = OpenPartitions.none(base.vertx());
         Optional<ClusterMember> member = base.cluster().map(part -> new ClusterMember(node, metadata, open, part));
         NodePartitions partitions =
                 member.map(ClusterMember::partitions).orElseGet(() -> NodePartitions.alone(node, metadata, open));
-        NodeFigures figures = new NodeFigures(node, metadata, partitions);
+        BrokerMetrics figures = new BrokerMetrics(node, metadata, partitions);
         Coordinators coordinators = new Coordinators(node, metadata, open.directory());
         Mirrors mirrors = new Mirrors(node, metadata, open.directory());
 
@@ -213,22 +213,22 @@ public final class MillraceBroker implements RunningNode {
         partitions.endReadsFirst();
 
         NodeServices services =
-                new ServiceStart(node, metadata, partitions, coordinators, mirrors, trail, deletedTables).start();
+                new ServiceStartup(node, metadata, partitions, coordinators, mirrors, trail, deletedTables).start();
         trail.ruledBy(services.access());
         Housekeeping housekeeping = partitions.housekeeping();
-        newLogin = FirstLogin.make(config, services);
+        newLogin = InitialUser.make(config, services);
         KafkaListeners kafka = new KafkaListeners(node, metadata, security, services, connections);
         addresses.addAll(kafka.start());
         housekeeping.start();
         member.ifPresent(ClusterMember::enter);
         openHttp(base, services, figures, kafka.endpoint());
-        FirstLogin.finish(config);
-        TrailKeeping.noteStart(trail, config.nodeId());
+        InitialUser.finish(config);
+        AuditLogWiring.noteStart(trail, config.nodeId());
     }
 
-    private void openHttp(Foundation base, NodeServices services, NodeFigures figures, KafkaEndpoint kafka) {
-        NodeInsight insight = figures.insight(kafka);
-        List<FigureSource> sources = figures.sources(kafka, services, insight);
+    private void openHttp(BrokerResources base, NodeServices services, BrokerMetrics figures, KafkaEndpoint kafka) {
+        BrokerDiagnostics insight = figures.insight(kafka);
+        List<MetricsSource> sources = figures.sources(kafka, services, insight);
         addresses.addAll(http.open(base, services, insight, telemetry, sources));
         steps.done("HTTP request handling", http::close);
     }
@@ -239,7 +239,7 @@ public final class MillraceBroker implements RunningNode {
     }
 
     @Override
-    public Optional<NewLogin> newLogin() {
+    public Optional<InitialCredentials> newLogin() {
         return newLogin;
     }
 

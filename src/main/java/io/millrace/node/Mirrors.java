@@ -5,7 +5,7 @@ import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.mirror.MirrorService;
 import io.millrace.mirror.OpenLinks;
 import io.millrace.net.mirror.KafkaSources;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.group.LogViews;
 import io.millrace.service.transaction.TransactionMarkers;
@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 
 /** Wires the mirroring of topics from other clusters on a broker. Confined to the startup thread. */
 final class Mirrors {
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final NodeMetadata metadata;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final OpenLinks open;
 
-    Mirrors(NodeBasis node, NodeMetadata metadata, PartitionDirectory directory) {
+    Mirrors(BrokerContext node, NodeMetadata metadata, HostedPartitions directory) {
         this.node = node;
         this.metadata = metadata;
         this.directory = directory;

@@ -3,7 +3,7 @@ package io.millrace.node;
 import io.millrace.cluster.EffectiveConfigs;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.controller.ControllerTasks;
-import io.millrace.cluster.runtime.ClusterDuties;
+import io.millrace.cluster.runtime.ControllerBackgroundTasks;
 import io.millrace.cluster.runtime.ControllerVerticle;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.cluster.runtime.MetadataLimits;
@@ -19,24 +19,25 @@ import java.util.List;
  * listeners. Confined to the startup thread, except for {@link #config}.
  */
 final class NodeMetadata {
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final ControllerVerticle controller;
     private final Controller decisions;
 
-    NodeMetadata(NodeBasis node) {
+    NodeMetadata(BrokerContext node) {
         this.node = node;
         this.controller = controller(node);
         controller.enforce(new MetadataLimits(node.heap().account(HeapUse.METADATA)));
         this.decisions = new Controller(node.config(), node.random(), node.heap());
     }
 
-    private static ControllerVerticle controller(NodeBasis node) {
-        Foundation base = node.foundation();
+    private static ControllerVerticle controller(BrokerContext node) {
+        BrokerResources base = node.foundation();
         return base.cluster()
                 .map(part -> new ControllerVerticle(
                         node.nodeId(),
                         base.store(),
-                        new ClusterDuties(node.config(), part.membership(), new ControllerTasks(), node.clock())))
+                        new ControllerBackgroundTasks(
+                                node.config(), part.membership(), new ControllerTasks(), node.clock())))
                 .orElseGet(() -> new ControllerVerticle(base.store(), List.of()));
     }
 

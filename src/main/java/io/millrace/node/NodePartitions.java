@@ -1,33 +1,33 @@
 package io.millrace.node;
 
 import io.millrace.cluster.EffectiveConfigs;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
 import io.millrace.net.SocketWorkers;
-import io.millrace.partition.PartitionHosting;
+import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.housekeeping.Housekeeping;
-import io.millrace.partition.housekeeping.InstanceScaling;
 import io.millrace.partition.housekeeping.PartitionAccounting;
+import io.millrace.partition.housekeeping.PartitionOwnerScaler;
 import io.millrace.partition.housekeeping.ReplicaMoves;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Wires the partitions of a broker: their owners, hosting and housekeeping. Confined to the startup thread. */
 final class NodePartitions {
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final NodeMetadata metadata;
     private final OpenPartitions open;
     private final PartitionVerticles owners;
-    private final Supplier<Optional<Refusal>> doubt;
+    private final Supplier<Optional<OperationError>> doubt;
 
     NodePartitions(
-            NodeBasis node,
+            BrokerContext node,
             NodeMetadata metadata,
             OpenPartitions open,
             PartitionVerticles owners,
-            Supplier<Optional<Refusal>> doubt) {
+            Supplier<Optional<OperationError>> doubt) {
         this.node = node;
         this.metadata = metadata;
         this.open = open;
@@ -36,7 +36,7 @@ final class NodePartitions {
     }
 
     /** Creates the partitions of a standalone broker, without replication. */
-    static NodePartitions alone(NodeBasis node, NodeMetadata metadata, OpenPartitions open) {
+    static NodePartitions alone(BrokerContext node, NodeMetadata metadata, OpenPartitions open) {
         PartitionVerticles owners = new PartitionVerticles(
                 node.vertx(), node.config(), node.clock(), open.directory(), new SocketWorkers(node.vertx())::on);
         return new NodePartitions(node, metadata, open, owners, Optional::empty);
@@ -51,7 +51,7 @@ final class NodePartitions {
     /** Subscribes to metadata images and opens the partitions that they assign to this broker. */
     void follow() {
         BrokerConfig config = node.config();
-        PartitionHosting hosting = new PartitionHosting(
+        PartitionReconciler hosting = new PartitionReconciler(
                 node.vertx(),
                 node.nodeId(),
                 node.foundation().logs(),
@@ -60,7 +60,7 @@ final class NodePartitions {
                 (image, topic) -> EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(config, image), topic));
         metadata.tell(new PartitionAccounting(node.heap().account(HeapUse.PARTITIONS), node.nodeId()));
         metadata.tell(hosting);
-        metadata.tell(new InstanceScaling(
+        metadata.tell(new PartitionOwnerScaler(
                 owners, image -> EffectiveConfigs.ofBroker(config, image).partitionInstances()));
         // Stopped after the controller, because any new image may require opening files.
         node.steps().done("partition hosting", () -> hosting.stop().await());
@@ -103,7 +103,7 @@ final class NodePartitions {
     }
 
     /** Supplies the error for clients while this broker's credentials and ACLs may be stale. */
-    Supplier<Optional<Refusal>> doubt() {
+    Supplier<Optional<OperationError>> doubt() {
         return doubt;
     }
 

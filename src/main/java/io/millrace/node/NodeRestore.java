@@ -2,16 +2,16 @@ package io.millrace.node;
 
 import io.millrace.cli.start.Restoration;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Wording;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
-import io.millrace.common.FileReasons;
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.RemoteStoreConfig;
-import io.millrace.restore.Restore;
-import io.millrace.restore.Restore.Source;
+import io.millrace.restore.RestorePlan;
+import io.millrace.restore.RestorePlan.Source;
 import io.millrace.restore.StoredCluster;
-import io.millrace.storage.directory.NewDirectories;
+import io.millrace.storage.directory.RestoreDirectories;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 public final class NodeRestore implements Restoration {
     private final BrokerConfig config;
     private final StoredCluster cluster;
-    private final Restore restore;
+    private final RestorePlan restorePlan;
 
-    private NodeRestore(BrokerConfig config, StoredCluster cluster, Restore restore) {
+    private NodeRestore(BrokerConfig config, StoredCluster cluster, RestorePlan restorePlan) {
         this.config = config;
         this.cluster = cluster;
-        this.restore = restore;
+        this.restorePlan = restorePlan;
     }
 
     /** Determines what remote storage holds for the configured broker. */
@@ -38,7 +38,7 @@ public final class NodeRestore implements Restoration {
                                 + " remote.log.storage.system.enable=true and remote.store.bucket."));
         StoredCluster cluster = open(remote, environment, clock);
         try {
-            new NewDirectories(config.logDirs()).requireEmpty();
+            new RestoreDirectories(config.logDirs()).requireEmpty();
             return new NodeRestore(config, cluster, cluster.plan(id, config.nodeId()));
         } catch (IOException refused) {
             cluster.close();
@@ -55,49 +55,49 @@ public final class NodeRestore implements Restoration {
     }
 
     private static CommandFailure failure(IOException refused) {
-        return CommandFailure.failed(Quoted.ended(FileReasons.of(refused)), refused);
+        return CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(refused)), refused);
     }
 
     @Override
     public List<String> plan() {
         List<Integer> nodes =
-                restore.state().image().brokers().keySet().stream().sorted().toList();
+                restorePlan.state().image().brokers().keySet().stream().sorted().toList();
         List<String> plan = new ArrayList<>();
-        plan.add("Cluster " + restore.state().image().clusterId() + " will be restored to its state at "
-                + restore.copiedAt() + " from " + cluster.address() + ". This is broker " + restore.nodeId()
+        plan.add("Cluster " + restorePlan.state().image().clusterId() + " will be restored to its state at "
+                + restorePlan.copiedAt() + " from " + cluster.address() + ". This is broker " + restorePlan.nodeId()
                 + ", with log directories " + config.logDirs() + ".");
         say(plan, "Served from remote storage, without the newest records that were not uploaded", Source.STORE);
-        say(plan, "Downloaded to disk, " + Wording.bytes((double) restore.copiedBytes()), Source.COPY);
+        say(plan, "Downloaded to disk, " + DisplayFormat.bytes((double) restorePlan.copiedBytes()), Source.COPY);
         say(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
         if (nodes.size() > 1) {
             plan.add("The cluster has brokers " + nodes
                     + ". Restore a majority of them before you start the first one. The others can then start with"
                     + " empty log directories.");
         }
-        if (!restore.scarce().isEmpty()) {
-            plan.add("Restore every broker that has a replica of " + Wording.names(restore.scarce())
+        if (!restorePlan.scarce().isEmpty()) {
+            plan.add("Restore every broker that has a replica of " + DisplayFormat.names(restorePlan.scarce())
                     + ". These topics have so few replicas that a partition may be empty if a broker is skipped.");
         }
         return plan;
     }
 
     private void say(List<String> plan, String what, Source source) {
-        List<String> topics = restore.topics(source);
+        List<String> topics = restorePlan.topics(source);
         if (!topics.isEmpty()) {
-            plan.add(what + ": " + Wording.names(topics) + ".");
+            plan.add(what + ": " + DisplayFormat.names(topics) + ".");
         }
     }
 
     @Override
     public List<String> missing() {
-        return restore.missing();
+        return restorePlan.missing();
     }
 
     @Override
     public List<String> carryOut(boolean allowMissing) {
         try {
-            List<String> defects = cluster.carryOut(restore, config.logDirs(), allowMissing);
-            return defects.isEmpty() && restore.missing().isEmpty()
+            List<String> defects = cluster.carryOut(restorePlan, config.logDirs(), allowMissing);
+            return defects.isEmpty() && restorePlan.missing().isEmpty()
                     ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
                             + " on the disk, and the presence and size of every segment of " + count(Source.STORE)
                             + " in tiered storage.")
@@ -111,8 +111,11 @@ public final class NodeRestore implements Restoration {
     }
 
     private String count(Source source) {
-        return Wording.count(
-                restore.logs().stream().filter(log -> log.source() == source).count(), "partition");
+        return DisplayFormat.count(
+                restorePlan.logs().stream()
+                        .filter(log -> log.source() == source)
+                        .count(),
+                "partition");
     }
 
     @Override

@@ -14,25 +14,25 @@ import io.millrace.api.telemetry.TelemetryApis;
 import io.millrace.api.token.TokenApis;
 import io.millrace.api.topic.TopicApis;
 import io.millrace.api.transaction.TransactionApis;
-import io.millrace.audit.AuditTrail;
+import io.millrace.audit.AuditLog;
 import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.DelegationTokenConfig;
 import io.millrace.mirror.MirrorService;
 import io.millrace.quota.QuotaMeters;
-import io.millrace.security.access.AccessControl;
 import io.millrace.security.access.AccessPolicy;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.delegation.TokenSecrets;
 import io.millrace.service.AccessService;
-import io.millrace.service.clients.ClientFigures;
-import io.millrace.service.disk.DiskWatch;
-import io.millrace.service.group.GroupInsight;
+import io.millrace.service.clients.ClientMetricsStore;
+import io.millrace.service.disk.DiskSpaceMonitor;
+import io.millrace.service.group.GroupDiagnostics;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.CoordinatorLookup;
@@ -45,7 +45,7 @@ import io.millrace.service.metadata.TopicService;
 import io.millrace.service.metadata.UserService;
 import io.millrace.service.node.LogDirService;
 import io.millrace.service.node.LoggerLevels;
-import io.millrace.service.schema.Schemas;
+import io.millrace.service.schema.SchemaRegistryModule;
 import io.millrace.service.transaction.ProducerIdService;
 import io.millrace.service.transaction.TransactionOwners;
 import io.millrace.service.transaction.TransactionService;
@@ -78,20 +78,20 @@ record NodeServices(
         GroupService groups,
         ShareService shares,
         ShareOffsets shareOffsets,
-        GroupInsight insight,
+        GroupDiagnostics insight,
         MirrorService mirrors,
-        LetterOffice letters,
+        DeadLetterServices letters,
         TransactionService transactions,
         ProducerIdService producerIds,
         TransactionOwners transactionOwners,
-        Schemas schemas,
-        TableOffice tables,
+        SchemaRegistryModule schemas,
+        TableServices tables,
         QuotaMeters quotas,
-        ClientFigures clients,
-        DiskWatch disks,
-        AuditTrail trail,
+        ClientMetricsStore clients,
+        DiskSpaceMonitor disks,
+        AuditLog trail,
         Optional<Tiering> tiering,
-        Supplier<Optional<Refusal>> doubt) {
+        Supplier<Optional<OperationError>> doubt) {
     private static final Logger log = LoggerFactory.getLogger(NodeServices.class);
 
     /** Builds the Kafka API handlers on top of these services. */
@@ -116,7 +116,7 @@ record NodeServices(
         StreamsApis.addTo(apis, groups, topics, this::knowStreamsGroups);
         TransactionApis.addTo(apis, transactions, producerIds, transactionOwners::saw);
         warnIfShut();
-        AccessControl access = access();
+        AclAuthorizer access = access();
         AccessApis.addTo(apis, new AccessService(metadata, cluster, access));
         TokenApis.addTo(apis, tokens(clock));
         ApiTable guarded = apis.build().controlledBy(access);
@@ -146,15 +146,15 @@ record NodeServices(
     }
 
     /** Returns this broker's access control. */
-    AccessControl access() {
+    AclAuthorizer access() {
         return access(config, cluster);
     }
 
-    static AccessControl access(BrokerConfig config, ClusterView cluster) {
+    static AclAuthorizer access(BrokerConfig config, ClusterView cluster) {
         Optional<AccessPolicy> policy = config.accessControlled()
                 ? Optional.of(new AccessPolicy(Set.copyOf(config.superUsers()), config.openWithoutRules()))
                 : Optional.empty();
-        return new AccessControl(policy, () -> cluster.image().security().rules());
+        return new AclAuthorizer(policy, () -> cluster.image().security().rules());
     }
 
     /** Returns a view of these services that rejects all mutations. */

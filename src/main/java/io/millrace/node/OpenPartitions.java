@@ -1,6 +1,6 @@
 package io.millrace.node;
 
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Vertx;
 
@@ -9,12 +9,11 @@ import io.vertx.core.Vertx;
  *
  * @param coldReads the pool for reads of data that is no longer in memory
  */
-record OpenPartitions(PartitionDirectory directory, BlockingPool coldReads) {
+record OpenPartitions(HostedPartitions directory, BlockingPool coldReads) {
     private static final int COLD_READ_THREADS = 4;
 
     /** Creates an instance with no open partitions. */
     static OpenPartitions none(Vertx vertx) {
-        return new OpenPartitions(
-                new PartitionDirectory(), new BlockingPool(vertx, "millrace-reads", COLD_READ_THREADS));
+        return new OpenPartitions(new HostedPartitions(), new BlockingPool(vertx, "millrace-reads", COLD_READ_THREADS));
     }
 }

@@ -10,7 +10,7 @@ import io.millrace.peer.EventBusPeerCalls;
 final class Peers {
     private Peers() {}
 
-    static EventBusPeerCalls of(Foundation base, int nodeId) {
+    static EventBusPeerCalls of(BrokerResources base, int nodeId) {
         EventBusPeerCalls peers = new EventBusPeerCalls(base.vertx(), nodeId);
         base.cluster().ifPresent(part -> new LostMembers(part.membership()).onLost(peers::memberLost));
         return peers;

@@ -1,9 +1,9 @@
 package io.millrace.node;
 
 import io.millrace.common.EpochEnd;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TimestampOffset;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
@@ -22,12 +22,12 @@ import io.millrace.service.group.GroupService;
 import io.millrace.service.node.LogDirService;
 import io.millrace.service.transaction.TransactionMarkers;
 import io.millrace.service.transaction.TransactionService;
-import io.millrace.share.SharePlace;
+import io.millrace.share.SessionlessShareRequest;
+import io.millrace.share.SessionlessShareService;
+import io.millrace.share.ShareFetchParams;
+import io.millrace.share.SharePartitionId;
+import io.millrace.share.SharePartitionStatus;
 import io.millrace.share.ShareReply;
-import io.millrace.share.ShareReport;
-import io.millrace.share.ShareVisit;
-import io.millrace.share.ShareVisits;
-import io.millrace.share.ShareWishes;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -41,7 +41,7 @@ public final class ReadOnlyServices {
     public static final String SENTENCE =
             "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
 
-    private static final Refusal REFUSAL = new Refusal(Reason.POLICY_VIOLATION, SENTENCE);
+    private static final OperationError REFUSAL = new OperationError(Reason.POLICY_VIOLATION, SENTENCE);
 
     private ReadOnlyServices() {}
 
@@ -94,13 +94,13 @@ public final class ReadOnlyServices {
             }
 
             @Override
-            public Future<List<Optional<Refusal>>> add(AddPartitions command) {
+            public Future<List<Optional<OperationError>>> add(AddPartitions command) {
                 return Future.succeededFuture(
                         Collections.nCopies(command.partitions().size(), Optional.of(REFUSAL)));
             }
 
             @Override
-            public Future<Optional<Refusal>> addOffsets(
+            public Future<Optional<OperationError>> addOffsets(
                     String transactionalId, ProducerIdentity producer, String groupId) {
                 return Future.succeededFuture(Optional.of(REFUSAL));
             }
@@ -124,27 +124,27 @@ public final class ReadOnlyServices {
     }
 
     /** Rejects acquiring and acknowledging records. */
-    public static ShareVisits shares(ShareVisits shares) {
-        return new ShareVisits() {
+    public static SessionlessShareService shares(SessionlessShareService shares) {
+        return new SessionlessShareService() {
             @Override
-            public Future<ShareReply> visit(ShareVisit visit, ShareWishes wishes) {
-                Map<SharePlace, Optional<Refusal>> refused = new HashMap<>();
+            public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+                Map<SharePartitionId, Optional<OperationError>> refused = new HashMap<>();
                 visit.acknowledgements().keySet().forEach(place -> refused.put(place, Optional.of(REFUSAL)));
                 return Future.succeededFuture(new ShareReply(0, refused, List.of()));
             }
 
             @Override
-            public Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
+            public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
                 return Future.succeededFuture(refused());
             }
 
             @Override
-            public Future<Long> releaseAll(String groupId, SharePlace place) {
+            public Future<Long> releaseAll(String groupId, SharePartitionId place) {
                 return Future.succeededFuture(0L);
             }
 
             @Override
-            public Future<List<ShareReport>> report(String groupId) {
+            public Future<List<SharePartitionStatus>> report(String groupId) {
                 return shares.report(groupId);
             }
 

@@ -2,25 +2,25 @@ package io.millrace.node;
 
 import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.Membership;
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.cluster.controller.IsrDecisions;
 import io.millrace.cluster.runtime.CommittedIsrChanges;
 import io.millrace.cluster.runtime.ControllerVerticle;
+import io.millrace.cluster.runtime.IsrWithdrawals;
 import io.millrace.cluster.runtime.MetadataCommands;
-import io.millrace.cluster.runtime.Withdrawals;
 import io.millrace.common.Clock;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.net.SocketWorkers;
 import io.millrace.net.replica.ReplicaSocketOptions;
 import io.millrace.net.replica.SocketReplicaTransport;
-import io.millrace.node.Foundation.ClusterPart;
+import io.millrace.node.BrokerResources.ClusterPart;
 import io.millrace.node.member.LostMembers;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ReplicaPorts;
 import io.millrace.replication.ReplicaFetchServer;
-import io.millrace.replication.ReplicaFetching;
+import io.millrace.replication.ReplicaFetchers;
 import io.millrace.replication.ReplicationThrottle;
 import io.millrace.replication.ReplicationThrottle.Side;
 import io.vertx.core.Context;
@@ -33,15 +33,15 @@ import java.util.function.Supplier;
 /** Wires partition replication between this broker and the others. Started and stopped by the broker. */
 final class Replication {
     private final PartitionVerticles partitions;
-    private final ReplicaFetching fetching;
+    private final ReplicaFetchers fetching;
     private final ReplicaFetchServer server;
 
     Replication(
-            NodeBasis node,
+            BrokerContext node,
             ControllerVerticle cluster,
             OpenPartitions open,
             ClusterPart part,
-            Supplier<Optional<Refusal>> majority) {
+            Supplier<Optional<OperationError>> majority) {
         Vertx vertx = node.vertx();
         BrokerConfig config = node.config();
         Clock clock = node.clock();
@@ -53,7 +53,7 @@ final class Replication {
                 clock,
                 config.nodeId(),
                 ReplicaSocketOptions.of(config, part.host(), self.incarnation(), part.sockets()));
-        this.fetching = new ReplicaFetching(
+        this.fetching = new ReplicaFetchers(
                 config.nodeId(),
                 self::brokerEpoch,
                 vertx,
@@ -81,17 +81,19 @@ final class Replication {
                 new ReplicationThrottle(Side.LEADER, config, cluster, clock));
     }
 
-    private static Withdrawals withdrawals(MetadataCommands metadata, int nodeId) {
-        return new Withdrawals() {
+    private static IsrWithdrawals withdrawals(MetadataCommands metadata, int nodeId) {
+        return new IsrWithdrawals() {
             @Override
             public Future<?> withdraw(TopicId topicId, int partition) {
                 return metadata.submit(state -> IsrDecisions.withdraw(state, nodeId, topicId, partition));
             }
 
             @Override
-            public Future<?> withdrawAll(Set<TierKey> partitions) {
+            public Future<?> withdrawAll(Set<TieredPartitionId> partitions) {
                 return metadata.submit(state -> IsrDecisions.withdraw(
-                        state, nodeId, (topic, number) -> partitions.contains(new TierKey(topic.id(), number))));
+                        state,
+                        nodeId,
+                        (topic, number) -> partitions.contains(new TieredPartitionId(topic.id(), number))));
             }
         };
     }

@@ -10,12 +10,12 @@ import io.millrace.coordinator.runtime.Effects;
 import io.millrace.coordinator.schema.SchemaEvent;
 import io.millrace.coordinator.schema.SchemaEventCodec;
 import io.millrace.coordinator.schema.SchemaRegistry;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.peer.PeerCalls;
 import io.millrace.service.data.FetchService;
 import io.millrace.service.metadata.InternalTopicService;
 import io.millrace.service.schema.SchemaLog;
-import io.millrace.service.schema.Schemas;
+import io.millrace.service.schema.SchemaRegistryModule;
 import io.vertx.core.Future;
 
 /** Wires the schema registry of a broker. Used only during broker startup. */
@@ -23,12 +23,12 @@ final class SchemaCoordination {
     private static final int COMMIT_TIMEOUT_MS = 5_000;
     private static final int LOAD_BUFFER_BYTES = 4 << 20;
 
-    private final NodeBasis node;
-    private final PartitionDirectory partitions;
+    private final BrokerContext node;
+    private final HostedPartitions partitions;
     private final ClusterView cluster;
     private final CoordinatorHosting<SchemaEvent> hosting;
 
-    SchemaCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
+    SchemaCoordination(BrokerContext node, ShardHosts hosts, ClusterView cluster) {
         this.node = node;
         this.partitions = hosts.partitions();
         this.cluster = cluster;
@@ -59,13 +59,13 @@ final class SchemaCoordination {
     /**
      * Starts serving other brokers. The schemas topic has one partition and the same durability as the offsets topic.
      */
-    Schemas serve(PeerCalls peers, InternalTopicService topics, FetchService fetches) {
+    SchemaRegistryModule serve(PeerCalls peers, InternalTopicService topics, FetchService fetches) {
         SchemaLog log = new SchemaLog(fetches, partitions, cluster, peers, node.nodeId());
         log.serve().await();
         InternalTopic groups = node.config().groups().offsetsTopic();
         InternalTopic wanted =
                 new InternalTopic(1, groups.replicationFactor(), groups.segmentBytes(), groups.minInSyncReplicas());
-        return new Schemas(
+        return new SchemaRegistryModule(
                 node.vertx(),
                 node.clock(),
                 log,

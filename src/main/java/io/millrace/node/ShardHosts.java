@@ -2,11 +2,11 @@ package io.millrace.node;
 
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
-import io.millrace.coordinator.runtime.TermCheck;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.coordinator.runtime.LeadershipCheck;
+import io.millrace.partition.HostedPartitions;
 
 /** The shared runtime for the shards of all coordinator types. Immutable. */
-record ShardHosts(NodeBasis node, PartitionDirectory partitions, TermCheck terms) {
+record ShardHosts(BrokerContext node, HostedPartitions partitions, LeadershipCheck terms) {
     <E> CoordinatorHosting<E> of(CoordinatorKind<E> kind) {
         return new CoordinatorHosting<>(node.vertx(), node.clock(), node.nodeId(), partitions, terms, kind);
     }

@@ -11,11 +11,11 @@ import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.coordinator.runtime.Effects;
+import io.millrace.coordinator.share.ShareCoordinator;
 import io.millrace.coordinator.share.ShareEvent;
 import io.millrace.coordinator.share.ShareEventCodec;
-import io.millrace.coordinator.share.ShareStates;
 import io.millrace.peer.PeerCalls;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.service.data.FetchService;
 import io.millrace.service.data.OffsetService;
 import io.millrace.service.metadata.InternalTopicService;
@@ -49,19 +49,19 @@ final class ShareCoordination {
     /** Set before the first client request is accepted. */
     private volatile @Nullable ShareStateStore states;
 
-    ShareCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
+    ShareCoordination(BrokerContext node, ShardHosts hosts, ClusterView cluster) {
         this.vertx = node.vertx();
         this.clock = node.clock();
         this.broker = node.config();
         this.config = broker.shares();
         this.cluster = cluster;
         this.settings = new ShareSettings(broker);
-        this.heap =
-                new CoordinatorHeap(node.heap().account(HeapUse.SHARES), ShareStates.RESERVED_PERCENT, node.clock());
+        this.heap = new CoordinatorHeap(
+                node.heap().account(HeapUse.SHARES), ShareCoordinator.RESERVED_PERCENT, node.clock());
         int updates = config.updatesPerSnapshot();
         CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
                 InternalTopics.SHARE_GROUP_STATE,
-                () -> new ShareStates(updates, heap),
+                () -> new ShareCoordinator(updates, heap),
                 new ShareEventCodec(),
                 Effects.NONE,
                 config.writeTimeoutMs(),
@@ -102,8 +102,8 @@ final class ShareCoordination {
             InternalTopicService topics,
             FetchService fetches,
             OffsetService offsets,
-            LetterOffice office,
-            AccessControl access) {
+            DeadLetterServices office,
+            AclAuthorizer access) {
         RoutedShareStates routed = new RoutedShareStates(vertx, clock, peers, topics, config.stateTopic());
         states = routed;
         RoutedShareStates.serve(peers, cluster, hosting.directory()).await();

@@ -24,11 +24,11 @@ final class TableCoordination {
     /** Tables are distributed across the leaders of these shards. */
     private static final int SHARDS = 8;
 
-    private final NodeBasis node;
+    private final BrokerContext node;
     private final ClusterView cluster;
     private final CoordinatorHosting<TableEvent> hosting;
 
-    TableCoordination(NodeBasis node, ShardHosts hosts, ClusterView cluster) {
+    TableCoordination(BrokerContext node, ShardHosts hosts, ClusterView cluster) {
         this.node = node;
         this.cluster = cluster;
         CoordinatorKind<TableEvent> kind = new CoordinatorKind<>(

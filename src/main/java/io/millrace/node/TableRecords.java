@@ -1,9 +1,9 @@
 package io.millrace.node;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
-import io.millrace.http.cluster.ReadPartition;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.service.data.FetchCommand;
@@ -57,8 +57,8 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
                         : Future.succeededFuture(found.map(TableRecords::found)));
     }
 
-    private static boolean isEmpty(Outcome<ReadPartition> found) {
-        return found instanceof Outcome.Done<ReadPartition> done
+    private static boolean isEmpty(Outcome<InMemoryFetchResult> found) {
+        return found instanceof Outcome.Done<InMemoryFetchResult> done
                 && !done.value().batches().hasRemaining();
     }
 
@@ -77,7 +77,7 @@ record TableRecords(RoutedReads reads, RoutedOffsets offsets) implements TableLo
                                         + " from remote storage. See the log of its broker for the cause.")));
     }
 
-    private static Found found(ReadPartition read) {
+    private static Found found(InMemoryFetchResult read) {
         return new Found(read.aborted(), read.batches());
     }
 }

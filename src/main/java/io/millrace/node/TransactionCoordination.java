@@ -42,7 +42,7 @@ final class TransactionCoordination {
     private final TransactionService service;
 
     TransactionCoordination(
-            NodeBasis node, ShardHosts hosts, ClusterView cluster, PeerCalls peers, ProducerIdService producerIds) {
+            BrokerContext node, ShardHosts hosts, ClusterView cluster, PeerCalls peers, ProducerIdService producerIds) {
         Vertx vertx = node.vertx();
         Clock clock = node.clock();
         this.config = node.config().transactions();

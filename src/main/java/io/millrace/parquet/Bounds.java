@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** The minimum and maximum of a column in a row group or a file. Not thread-safe. */
-sealed interface Bounds permits NumberBounds, FractionBounds, BytesBounds {
+sealed interface Bounds permits NumberBounds, FloatingPointBounds, BytesBounds {
     static Bounds of(Leaf leaf) {
         return switch (leaf.storage().kind()) {
-            case FLOAT, DOUBLE -> new FractionBounds(leaf.storage().width());
+            case FLOAT, DOUBLE -> new FloatingPointBounds(leaf.storage().width());
             case BYTES ->
                 new BytesBounds(
                         leaf.column().type() == Plain.STRING,

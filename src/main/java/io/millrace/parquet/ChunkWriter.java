@@ -53,7 +53,7 @@ final class ChunkWriter implements AutoCloseable {
         long uncompressedStart = uncompressedBytes;
         int total = leaf.definitions().total();
         int valueCount = leaf.definitions().countOf(leaf.maxDefinition());
-        boolean isFlag = leaf.storage().kind() == Storage.Kind.BOOLEAN;
+        boolean isFlag = leaf.storage().kind() == PhysicalType.Kind.BOOLEAN;
         Dictionary dictionary =
                 isFlag ? null : Dictionary.of(leaf.values(), leaf.storage().width(), valueCount);
         Bounds bounds = Bounds.of(leaf);

@@ -92,10 +92,10 @@ final class FileSchema {
         elementCount++;
         Leaf leaf = new Leaf(column, List.copyOf(path), definition, repetition, group);
         leaves.add(leaf);
-        Storage storage = leaf.storage();
-        thrift.begin().i32(1, storage.kind().code);
-        if (storage.kind() == Storage.Kind.FIXED) {
-            thrift.i32(2, storage.width());
+        PhysicalType physicalType = leaf.storage();
+        thrift.begin().i32(1, physicalType.kind().code);
+        if (physicalType.kind() == PhysicalType.Kind.FIXED) {
+            thrift.i32(2, physicalType.width());
         }
         thrift.i32(3, column.required() ? REQUIRED : OPTIONAL).text(4, column.name());
         if (column.type() instanceof Decimal decimal) {

@@ -11,7 +11,7 @@ import java.util.List;
 public final class Leaf {
     private final Column column;
     private final List<String> path;
-    private final Storage storage;
+    private final PhysicalType physicalType;
     private final int maxDefinition;
     private final int maxRepetition;
     private final RowGroup group;
@@ -27,7 +27,7 @@ public final class Leaf {
     Leaf(Column column, List<String> path, int maxDefinition, int maxRepetition, RowGroup group) {
         this.column = column;
         this.path = List.copyOf(path);
-        this.storage = Storage.of(column.type());
+        this.physicalType = PhysicalType.of(column.type());
         this.maxDefinition = maxDefinition;
         this.maxRepetition = maxRepetition;
         this.group = group;
@@ -47,47 +47,47 @@ public final class Leaf {
     public void put(int repetition, long value) {
         begin(repetition);
         level(repetition, maxDefinition);
-        switch (storage.kind()) {
+        switch (physicalType.kind()) {
             case BOOLEAN -> values.write((int) value);
             case INT32 -> values.writeInt((int) value);
             case INT64 -> values.writeLong(value);
             case FIXED -> {
-                for (int shift = Byte.SIZE * (storage.width() - 1); shift >= 0; shift -= Byte.SIZE) {
+                for (int shift = Byte.SIZE * (physicalType.width() - 1); shift >= 0; shift -= Byte.SIZE) {
                     values.write((int) (value >> Math.min(shift, Long.SIZE - 1)));
                 }
             }
             default -> throw new IllegalStateException("unexpected numeric value for " + path);
         }
-        group.grow(storage.width());
+        group.grow(physicalType.width());
     }
 
     public void put(int repetition, double value) {
         begin(repetition);
         level(repetition, maxDefinition);
-        if (storage.kind() == Storage.Kind.FLOAT) {
+        if (physicalType.kind() == PhysicalType.Kind.FLOAT) {
             values.writeInt(Float.floatToIntBits((float) value));
         } else {
             values.writeLong(Double.doubleToLongBits(value));
         }
-        group.grow(storage.width());
+        group.grow(physicalType.width());
     }
 
     /** Writes a string, a binary value, or a big-endian two's complement decimal that fits the column's precision. */
     public void put(int repetition, byte[] value) {
-        if (storage.kind() == Storage.Kind.BYTES) {
+        if (physicalType.kind() == PhysicalType.Kind.BYTES) {
             begin(repetition);
             level(repetition, maxDefinition);
             values.writeInt(value.length);
             values.write(value, 0, value.length);
             group.grow(Integer.BYTES + value.length);
-        } else if (storage.kind() == Storage.Kind.FIXED) {
+        } else if (physicalType.kind() == PhysicalType.Kind.FIXED) {
             begin(repetition);
             level(repetition, maxDefinition);
             int sign = value.length > 0 && value[0] < 0 ? -1 : 0;
-            for (int index = value.length - storage.width(); index < value.length; index++) {
+            for (int index = value.length - physicalType.width(); index < value.length; index++) {
                 values.write(index < 0 ? sign : value[index]);
             }
-            group.grow(storage.width());
+            group.grow(physicalType.width());
         } else {
             long number = value.length > 0 && value[0] < 0 ? -1 : 0;
             for (byte each : value) {
@@ -163,8 +163,8 @@ public final class Leaf {
         return path;
     }
 
-    Storage storage() {
-        return storage;
+    PhysicalType storage() {
+        return physicalType;
     }
 
     /** Returns the definition level of a non-null value. */

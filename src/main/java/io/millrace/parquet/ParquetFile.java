@@ -3,7 +3,7 @@ package io.millrace.parquet;
 import io.millrace.table.Column;
 import io.millrace.table.DataFile;
 import io.millrace.table.DataFile.ColumnMetrics;
-import io.millrace.table.NewFiles.NewFile;
+import io.millrace.table.DataFileFactory.NewFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package io.millrace.partition;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.partition.waiting.Completion;
 import io.millrace.storage.AppendOutcome;
 import io.vertx.core.Context;
@@ -58,8 +58,8 @@ public final class AppendBatch implements Completion {
     }
 
     /** Fails a slot that never reached an owner. Called on {@link #context}. */
-    public void refuse(int slot, Refusal refusal) {
-        if (settle(slot, new AppendOutcome.Refused(refusal, -1))) {
+    public void refuse(int slot, OperationError operationError) {
+        if (settle(slot, new AppendOutcome.Refused(operationError, -1))) {
             deliver();
         }
     }

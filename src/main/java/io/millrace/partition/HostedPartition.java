@@ -1,16 +1,16 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.common.ActiveProducer;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.TopicConfig;
 import io.millrace.metrics.Traffic;
 import io.millrace.partition.role.FollowerPosition;
-import io.millrace.partition.role.LeaderAnswer;
-import io.millrace.partition.role.Term;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.partition.waiting.PendingFetches;
 import io.millrace.replica.FetchPoint;
@@ -47,7 +47,7 @@ import java.util.function.Function;
  */
 public final class HostedPartition {
     private final PartitionLog log;
-    private final TurnedAway turnedAway = new TurnedAway();
+    private final RejectedBatchTracker rejectedBatchTracker = new RejectedBatchTracker();
     private final QueueBudget budget;
     private final ConcurrentLinkedQueue<PartitionCommand> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -59,12 +59,12 @@ public final class HostedPartition {
     private volatile PartitionOwner owner;
 
     /** The range in tiered storage; empty for most partitions. Written when a metadata image is applied. */
-    private volatile Optional<TierMark> tier = Optional.empty();
+    private volatile Optional<RemoteLogRange> tier = Optional.empty();
 
-    private final StoreHold storeHold = new StoreHold();
+    private final TieredRetentionHold tieredRetentionHold = new TieredRetentionHold();
 
     /** Written by the task that queries the table coordinators. */
-    private volatile TableMark table = TableMark.UNKNOWN;
+    private volatile TableWatermark table = TableWatermark.UNKNOWN;
 
     /** Counts the completed reads from tiered storage, which fetches may be waiting for. */
     private final AtomicInteger arrivals = new AtomicInteger();
@@ -72,11 +72,12 @@ public final class HostedPartition {
     private volatile PartitionSnapshot snapshot;
     private volatile FollowerPosition followerPosition = FollowerPosition.NONE;
 
-    HostedPartition(PartitionLog log, QueueBudget budget, PartitionOwner owner, Term term) throws IOException {
+    HostedPartition(PartitionLog log, QueueBudget budget, PartitionOwner owner, PartitionLeadership partitionLeadership)
+            throws IOException {
         this.log = log;
         this.budget = budget;
         this.owner = owner;
-        this.writer = new PartitionWriter(this, term, owner.nowMs());
+        this.writer = new PartitionWriter(this, partitionLeadership, owner.nowMs());
         this.snapshot = writer.firstSnapshot();
     }
 
@@ -88,7 +89,7 @@ public final class HostedPartition {
      * Returns an error if this broker is isolated from the quorum and may have lost leadership without knowing.
      * Normally empty. Any thread.
      */
-    public Optional<Refusal> separated() {
+    public Optional<OperationError> separated() {
         return owner.ports().separation().get();
     }
 
@@ -96,7 +97,7 @@ public final class HostedPartition {
      * Returns an error if this leader cannot tell where an epoch later than its own ends, because it is isolated from
      * the quorum and may have been replaced. Normally empty. Any thread.
      */
-    public Optional<Refusal> doubtAbout(int leaderEpoch) {
+    public Optional<OperationError> doubtAbout(int leaderEpoch) {
         return leaderEpoch > snapshot.leaderEpoch() ? owner.ports().separation().get() : Optional.empty();
     }
 
@@ -128,17 +129,17 @@ public final class HostedPartition {
     }
 
     /** Returns the partition's range in tiered storage, as known to this broker. */
-    public Optional<TierMark> tier() {
+    public Optional<RemoteLogRange> tier() {
         return tier;
     }
 
-    void tier(Optional<TierMark> now) {
+    void tier(Optional<RemoteLogRange> now) {
         tier = now;
     }
 
     /** Returns the hold on segments whose uploads have yet to be verified. */
-    public StoreHold storeHold() {
-        return storeHold;
+    public TieredRetentionHold storeHold() {
+        return tieredRetentionHold;
     }
 
     /**
@@ -146,16 +147,16 @@ public final class HostedPartition {
      * be deleted.
      */
     public void seenInStore(long endOffset) {
-        storeHold.seen(endOffset);
+        tieredRetentionHold.seen(endOffset);
         command(PartitionWriter::applyRetention);
     }
 
     /** Returns the progress of the topic's table, if it has one. */
-    public TableMark table() {
+    public TableWatermark table() {
         return table;
     }
 
-    public void table(TableMark now) {
+    public void table(TableWatermark now) {
         table = now;
     }
 
@@ -163,7 +164,7 @@ public final class HostedPartition {
     public long firstOffset() {
         long local =
                 snapshot.logStartOffset(); // Read first: segments are deleted only after the tiered range covers them.
-        Optional<TierMark> mark = tier;
+        Optional<RemoteLogRange> mark = tier;
         return mark.isEmpty() ? local : mark.get().firstOffset(local); // On the path of every fetch.
     }
 
@@ -200,8 +201,8 @@ public final class HostedPartition {
                     batch,
                     slot,
                     records,
-                    new Refusal(
-                            Refusal.Reason.THROTTLED,
+                    new OperationError(
+                            OperationError.Reason.THROTTLED,
                             topicPartition() + ": too many appends are waiting for disk I/O; retry later"));
             return;
         }
@@ -212,13 +213,13 @@ public final class HostedPartition {
      * Rejects a client's records instead of calling {@link #append}, and remembers the rejection for the producer's
      * subsequent in-flight batches.
      */
-    public void refuse(AppendBatch batch, int slot, ByteBuffer records, Refusal refusal) {
-        turnedAway.refused(records, records.position(), refusal);
-        batch.refuse(slot, refusal);
+    public void refuse(AppendBatch batch, int slot, ByteBuffer records, OperationError operationError) {
+        rejectedBatchTracker.refused(records, records.position(), operationError);
+        batch.refuse(slot, operationError);
     }
 
-    TurnedAway turnedAway() {
-        return turnedAway;
+    RejectedBatchTracker turnedAway() {
+        return rejectedBatchTracker;
     }
 
     /**
@@ -258,7 +259,7 @@ public final class HostedPartition {
      * Delivers the result of a {@link TransactionVerifier} request. {@code refusal} is present if the partition is not
      * part of the transaction.
      */
-    public void verified(VerificationRequest verification, Optional<Refusal> refusal) {
+    public void verified(VerificationRequest verification, Optional<OperationError> refusal) {
         command(writer -> writer.verified(verification, refusal));
     }
 
@@ -303,7 +304,7 @@ public final class HostedPartition {
      * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
      *     offset
      */
-    public Future<Outcome<Boolean>> follow(Context caller, LeaderAnswer answer) {
+    public Future<Outcome<Boolean>> follow(Context caller, LeaderFetchResult answer) {
         OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.follow(answer));
         enqueue(call);
         return call.future();
@@ -337,7 +338,7 @@ public final class HostedPartition {
      * @return completes on {@code caller} once applied; false if the response was for another leader epoch or log end
      *     offset
      */
-    public Future<Outcome<Boolean>> mirror(Context caller, LeaderAnswer answer) {
+    public Future<Outcome<Boolean>> mirror(Context caller, LeaderFetchResult answer) {
         OwnerCall<Outcome<Boolean>> call = new OwnerCall<>(caller, answer.sizeBytes(), writer -> writer.mirror(answer));
         enqueue(call);
         owner.wake();
@@ -352,8 +353,8 @@ public final class HostedPartition {
 
     // ---- leader epochs and configs
 
-    Future<Boolean> begin(Context caller, Term term) {
-        return call(caller, writer -> writer.begin(term));
+    Future<Boolean> begin(Context caller, PartitionLeadership partitionLeadership) {
+        return call(caller, writer -> writer.begin(partitionLeadership));
     }
 
     Future<Boolean> updateConfig(Context caller, TopicConfig config) {
@@ -361,7 +362,7 @@ public final class HostedPartition {
     }
 
     /** Stops serving this partition permanently. Nothing is appended after this completes. */
-    Future<Boolean> retire(Context caller, Refusal reason) {
+    Future<Boolean> retire(Context caller, OperationError reason) {
         return call(caller, writer -> writer.retire(reason));
     }
 

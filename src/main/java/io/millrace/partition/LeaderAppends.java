@@ -1,11 +1,11 @@
 package io.millrace.partition;
 
 import io.millrace.cluster.MirrorTopic;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.metrics.Traffic;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.ReplicaState;
 import io.millrace.record.RecordBatch;
 import io.millrace.replica.LeaderState;
@@ -34,9 +34,9 @@ final class LeaderAppends {
     private final OwnerAssignment assignment;
     private final FlushState flush;
     private final StorageHealth health;
-    private final Function<Throwable, Refusal> goOffline;
-    private final TransactionGate gate;
-    private final TurnedAway turnedAway;
+    private final Function<Throwable, OperationError> goOffline;
+    private final TransactionVerificationQueue gate;
+    private final RejectedBatchTracker rejectedBatchTracker;
     private final PendingAppends pending = new PendingAppends();
     private long writeFailedAtMs = -GAP_MS;
 
@@ -47,11 +47,11 @@ final class LeaderAppends {
             OwnerAssignment assignment,
             FlushState flush,
             StorageHealth health,
-            Function<Throwable, Refusal> goOffline) {
+            Function<Throwable, OperationError> goOffline) {
         this.log = partition.log();
         this.traffic = partition.traffic();
-        this.gate = new TransactionGate(partition);
-        this.turnedAway = partition.turnedAway();
+        this.gate = new TransactionVerificationQueue(partition);
+        this.rejectedBatchTracker = partition.turnedAway();
         this.state = state;
         this.assignment = assignment;
         this.flush = flush;
@@ -66,7 +66,7 @@ final class LeaderAppends {
             settle(append, endedAtTheSource());
             return;
         }
-        Optional<Refusal> refusal = admit(append, acks);
+        Optional<OperationError> refusal = admit(append, acks);
         if (refusal.isPresent()) {
             turnAway(append, refusal.get());
             return;
@@ -96,23 +96,23 @@ final class LeaderAppends {
     }
 
     private boolean passes(QueuedAppend append, ProduceTransaction transaction) {
-        TransactionGate.Passage passage = gate.admit(append, transaction);
-        if (passage == TransactionGate.Passage.OUT_OF_ORDER) {
+        TransactionVerificationQueue.Passage passage = gate.admit(append, transaction);
+        if (passage == TransactionVerificationQueue.Passage.OUT_OF_ORDER) {
             settle(
                     append,
-                    refused(new Refusal(
-                            Refusal.Reason.OUT_OF_ORDER_SEQUENCE,
+                    refused(new OperationError(
+                            OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                             log.topicPartition() + " has no state for the producer with transactional ID '"
                                     + transaction.transactionalId()
                                     + "', and this is not the producer's first batch")));
         }
-        return passage == TransactionGate.Passage.OPEN;
+        return passage == TransactionVerificationQueue.Passage.OPEN;
     }
 
     /** Applies the coordinator's verification result and resumes the appends that were waiting for it. */
-    void verified(VerificationRequest verification, Optional<Refusal> refusal) {
+    void verified(VerificationRequest verification, Optional<OperationError> refusal) {
         for (QueuedAppend append : gate.onAnswer(verification, refusal)) {
-            Optional<Refusal> closed = refusal.isPresent() ? refusal : admit(append, acks(append));
+            Optional<OperationError> closed = refusal.isPresent() ? refusal : admit(append, acks(append));
             if (closed.isPresent()) {
                 turnAway(append, closed.get());
             } else {
@@ -121,9 +121,9 @@ final class LeaderAppends {
         }
     }
 
-    private void turnAway(QueuedAppend append, Refusal refusal) {
-        turnedAway.refused(append.records(), append.start(), refusal);
-        settle(append, refused(refusal));
+    private void turnAway(QueuedAppend append, OperationError operationError) {
+        rejectedBatchTracker.refused(append.records(), append.start(), operationError);
+        settle(append, refused(operationError));
     }
 
     private void appendAdmitted(QueuedAppend append, short acks) {
@@ -141,28 +141,28 @@ final class LeaderAppends {
         }
     }
 
-    private Optional<Refusal> admit(QueuedAppend append, short acks) {
+    private Optional<OperationError> admit(QueuedAppend append, short acks) {
         if (!state.open()) {
             return state.closed();
         }
         if (append.leaderEpoch() != QueuedAppend.ANY_EPOCH && append.leaderEpoch() != state.leaderEpoch()) {
-            return Optional.of(new Refusal(
-                    Refusal.Reason.NOT_LEADER,
+            return Optional.of(new OperationError(
+                    OperationError.Reason.NOT_LEADER,
                     log.topicPartition() + " is at leader epoch " + state.leaderEpoch()
                             + ", but the append was issued in leader epoch " + append.leaderEpoch()));
         }
-        Optional<Refusal> mirror = state.notForProducers();
+        Optional<OperationError> mirror = state.notForProducers();
         if (mirror.isPresent()) {
             return mirror;
         }
-        Optional<Refusal> separated = acks == LeaderState.ACKS_ALL ? separation() : Optional.empty();
+        Optional<OperationError> separated = acks == LeaderState.ACKS_ALL ? separation() : Optional.empty();
         return separated.isPresent()
                 ? separated
                 : state.leader().admit(acks, log.config().minInsyncReplicas());
     }
 
     /** Returns an error if the required replicas can neither respond nor be removed from the ISR at present. */
-    private Optional<Refusal> separation() {
+    private Optional<OperationError> separation() {
         return state.leader().registration().isr().size() > 1
                 ? assignment.owner().ports().separation().get()
                 : Optional.empty();
@@ -181,14 +181,14 @@ final class LeaderAppends {
                 return behindGap(append, refused);
             } else if (repeatsMirroredBatch(outcome)) {
                 // After these errors, clients continue with a new epoch: a transactional one once it has aborted.
-                return refused(new Refusal(
+                return refused(new OperationError(
                         append.batch().transaction() == null
-                                ? Refusal.Reason.UNKNOWN_PRODUCER_ID
-                                : Refusal.Reason.OUT_OF_ORDER_SEQUENCE,
+                                ? OperationError.Reason.UNKNOWN_PRODUCER_ID
+                                : OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                         log.topicPartition() + " has mirrored records with the same producer ID and sequence number."
                                 + " The batch was not written: send it again with a new producer epoch."));
             }
-            turnedAway.taken(append.records(), append.start());
+            rejectedBatchTracker.taken(append.records(), append.start());
             return outcome;
         } catch (IOException failure) {
             traffic.appendFailed();
@@ -217,23 +217,23 @@ final class LeaderAppends {
 
     /**
      * Handles batches that are out of order only because an earlier in-flight batch was rejected; see {@link
-     * TurnedAway}.
+     * RejectedBatchTracker}.
      */
     private AppendOutcome behindGap(QueuedAppend append, AppendOutcome.Refused refused) {
-        if (refused.refusal().reason() != Refusal.Reason.OUT_OF_ORDER_SEQUENCE) {
+        if (refused.refusal().reason() != OperationError.Reason.OUT_OF_ORDER_SEQUENCE) {
             return refused;
         }
         if (assignment.owner().nowMs() - writeFailedAtMs < GAP_MS) {
-            return comesAgain(Refusal.Reason.STORAGE_ERROR, "could not be written");
+            return comesAgain(OperationError.Reason.STORAGE_ERROR, "could not be written");
         }
-        return turnedAway.explains(append.records(), append.start())
-                ? comesAgain(Refusal.Reason.NOT_ENOUGH_REPLICAS, "was rejected")
+        return rejectedBatchTracker.explains(append.records(), append.start())
+                ? comesAgain(OperationError.Reason.NOT_ENOUGH_REPLICAS, "was rejected")
                 : refused;
     }
 
     /** @param reason an error after which all clients retry the batch unchanged */
-    private AppendOutcome comesAgain(Refusal.Reason reason, String what) {
-        return refused(new Refusal(
+    private AppendOutcome comesAgain(OperationError.Reason reason, String what) {
+        return refused(new OperationError(
                 reason, log.topicPartition() + ": an earlier batch " + what + " and must be retried first"));
     }
 
@@ -256,7 +256,7 @@ final class LeaderAppends {
      * become too small.
      */
     private UnaryOperator<AppendOutcome> acknowledgement() {
-        Optional<Refusal> tooFew =
+        Optional<OperationError> tooFew =
                 state.leader().admitAcknowledgement(log.config().minInsyncReplicas());
         return tooFew.isEmpty() ? UnaryOperator.identity() : outcome -> refused(tooFew.get());
     }
@@ -272,8 +272,8 @@ final class LeaderAppends {
     }
 
     private AppendOutcome timedOut() {
-        return refused(new Refusal(
-                Refusal.Reason.TIMED_OUT,
+        return refused(new OperationError(
+                OperationError.Reason.TIMED_OUT,
                 log.topicPartition()
                         + ": the records were written, but the request timed out before all in-sync replicas had"
                         + " fsynced them"));
@@ -293,7 +293,7 @@ final class LeaderAppends {
      * Fails pending appends so that producers retry on the new leader, which deduplicates the batches that it already
      * has. Appends without a producer ID would be duplicated, so they keep waiting for their outcome.
      */
-    void sendAway(Refusal reason) {
+    void sendAway(OperationError reason) {
         pending.failRepeatable(refused(reason), assignment.owner());
         gate.clear().forEach(append -> settle(append, refused(reason)));
     }
@@ -302,14 +302,14 @@ final class LeaderAppends {
      * Completes the appends left from this replica's time as leader, after it has applied a fetch response as a
      * follower.
      */
-    void onFollowed(LeaderAnswer answer) {
+    void onFollowed(LeaderFetchResult answer) {
         if (!waiting()) {
             return;
         }
-        if (answer instanceof LeaderAnswer.Records) {
+        if (answer instanceof LeaderFetchResult.Records) {
             pending.onHighWatermark(state.highWatermark(), UnaryOperator.identity(), assignment.owner());
         } else {
-            onCut(answer instanceof LeaderAnswer.Diverging ? log.logEnd().offset() : NOTHING);
+            onCut(answer instanceof LeaderFetchResult.Diverging ? log.logEnd().offset() : NOTHING);
         }
     }
 
@@ -319,13 +319,13 @@ final class LeaderAppends {
     }
 
     /** Fails all pending appends, because the high watermark will not reach them soon. */
-    void failAll(Refusal reason) {
+    void failAll(OperationError reason) {
         pending.failAll(refused(reason), assignment.owner());
         gate.clear().forEach(append -> settle(append, refused(reason)));
     }
 
-    private AppendOutcome refused(Refusal refusal) {
-        return new AppendOutcome.Refused(refusal, log.logStartOffset());
+    private AppendOutcome refused(OperationError operationError) {
+        return new AppendOutcome.Refused(operationError, log.logStartOffset());
     }
 
     private void settle(QueuedAppend append, AppendOutcome outcome) {

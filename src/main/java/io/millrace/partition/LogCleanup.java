@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.config.TableSettings;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.record.CorruptRecordException;
@@ -27,7 +27,7 @@ final class LogCleanup {
 
     private final PartitionLog partitionLog;
     private final StorageHealth health;
-    private final TableHold tableHold = new TableHold();
+    private final TableRetentionHold tableRetentionHold = new TableRetentionHold();
 
     LogCleanup(PartitionLog partitionLog, StorageHealth health) {
         this.partitionLog = partitionLog;
@@ -40,14 +40,14 @@ final class LogCleanup {
     Outcome<Long> deleteRecords(long beforeOffset, long highWatermark) {
         if (!partitionLog.config().cleanupDelete()) {
             return Outcome.refused(
-                    Refusal.Reason.POLICY_VIOLATION,
+                    OperationError.Reason.POLICY_VIOLATION,
                     partitionLog.topicPartition()
                             + " is compacted (cleanup.policy=compact), so its records cannot be deleted by offset");
         }
         long target = beforeOffset == -1 ? highWatermark : beforeOffset;
         if (target < 0 || target > highWatermark) {
             return Outcome.refused(
-                    Refusal.Reason.OFFSET_OUT_OF_RANGE,
+                    OperationError.Reason.OFFSET_OUT_OF_RANGE,
                     partitionLog.topicPartition() + ": cannot delete records before offset " + target
                             + ", because the high watermark is " + highWatermark);
         }
@@ -64,15 +64,20 @@ final class LogCleanup {
      *
      * @param mark the progress of the topic's table, if it has one
      */
-    void applyRetention(long highWatermark, Optional<TierMark> tier, StoreHold storeHold, TableMark mark) {
-        long storeEnd = tier.map(TierMark::endOffset).orElse(0L);
+    void applyRetention(
+            long highWatermark,
+            Optional<RemoteLogRange> tier,
+            TieredRetentionHold tieredRetentionHold,
+            TableWatermark mark) {
+        long storeEnd = tier.map(RemoteLogRange::endOffset).orElse(0L);
         TableSettings table = partitionLog.config().table();
-        Optional<TierMark> copies = tier.filter(
+        Optional<RemoteLogRange> copies = tier.filter(
                 stored -> !stored.isEmpty() && partitionLog.config().tier().enabled());
-        RetentionHold hold = (expired, nowMs) -> tableHold.release(
+        RetentionHold hold = (expired, nowMs) -> tableRetentionHold.release(
                 expired.subList(
                         0,
-                        copies.map(stored -> storeHold.release(expired, stored)).orElse(expired.size())),
+                        copies.map(stored -> tieredRetentionHold.release(expired, stored))
+                                .orElse(expired.size())),
                 Math.max(partitionLog.logStartOffset(), Math.max(storeEnd, mark.endOffset())),
                 table.enabled() && !mark.isCramped() ? table.holdRetentionMs() : 0,
                 nowMs);
@@ -91,12 +96,12 @@ final class LogCleanup {
      * Returns the end offset of the data in tiered storage. If uploads are disabled, local retention ignores tiering,
      * but only once the older remote data is gone.
      */
-    private long copiedEnd(Optional<TierMark> tier) {
+    private long copiedEnd(Optional<RemoteLogRange> tier) {
         boolean nothingOlder = tier.isEmpty() || tier.get().isEmpty();
         return partitionLog.config().tier().copyDisabled() && nothingOlder
                 ? Long.MAX_VALUE
                 : tier.filter(stored -> !stored.isGivenUp())
-                        .map(TierMark::endOffset)
+                        .map(RemoteLogRange::endOffset)
                         .orElse(0L);
     }
 

@@ -1,11 +1,11 @@
 package io.millrace.partition;
 
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal;
 import io.millrace.metrics.Traffic;
 import io.millrace.partition.role.FollowerWriter;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.ReplicaState;
 import io.millrace.replica.FetchPoint;
 import io.millrace.replica.FollowerState;
@@ -51,15 +51,15 @@ final class MirrorWriter {
     }
 
     /** Applies the source's fetch response. The result is false if it is for another leader epoch or log end offset. */
-    Outcome<Boolean> apply(LeaderAnswer answer, long nowMs) {
+    Outcome<Boolean> apply(LeaderFetchResult answer, long nowMs) {
         if (!state.mirroring()) {
             return Outcome.done(false);
         }
         FollowerState asFollower = asFollower(state.highWatermark());
-        if (answer instanceof LeaderAnswer.Diverging diverging
+        if (answer instanceof LeaderFetchResult.Diverging diverging
                 && diverging.point().equals(asFollower.fetchPoint(following.lastEpoch()))) {
             long cut = following.cutAt(asFollower, diverging);
-            Optional<Refusal> unkept = keepTail(cut);
+            Optional<OperationError> unkept = keepTail(cut);
             if (unkept.isPresent()) {
                 return new Outcome.Refused<>(unkept.get());
             }
@@ -68,7 +68,7 @@ final class MirrorWriter {
         long endBefore = log.logEnd().offset();
         Outcome<Boolean> applied = following.apply(asFollower, withinOurs(answer));
         long added = log.logEnd().offset() - endBefore;
-        if (answer instanceof LeaderAnswer.Records && added > 0) {
+        if (answer instanceof LeaderFetchResult.Records && added > 0) {
             traffic.appended(added, answer.sizeBytes());
         }
         if (asFollower.highWatermark() != state.highWatermark()) {
@@ -82,7 +82,7 @@ final class MirrorWriter {
      * Saves the records that the source never had to a file before they are truncated, because only this cluster has
      * them.
      */
-    private Optional<Refusal> keepTail(long cut) {
+    private Optional<OperationError> keepTail(long cut) {
         long end = log.logEnd().offset();
         if (cut >= end) {
             return Optional.empty();
@@ -97,11 +97,11 @@ final class MirrorWriter {
                     kept);
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of(new Refusal(
-                    Refusal.Reason.STORAGE_ERROR,
+            return Optional.of(new OperationError(
+                    OperationError.Reason.STORAGE_ERROR,
                     log.topicPartition() + " diverges from the source cluster at offset " + cut
                             + ", and the diverging records could not be saved to a file: "
-                            + Quoted.ended(failed.getMessage())));
+                            + EmbeddedMessage.ended(failed.getMessage())));
         }
     }
 
@@ -112,9 +112,9 @@ final class MirrorWriter {
     }
 
     /** Drops the source's high watermark: records are committed here only once this cluster's replicas have them. */
-    private static LeaderAnswer withinOurs(LeaderAnswer answer) {
-        return answer instanceof LeaderAnswer.Records records
-                ? new LeaderAnswer.Records(records.point(), 0, records.logStartOffset(), records.records())
+    private static LeaderFetchResult withinOurs(LeaderFetchResult answer) {
+        return answer instanceof LeaderFetchResult.Records records
+                ? new LeaderFetchResult.Records(records.point(), 0, records.logStartOffset(), records.records())
                 : answer;
     }
 }

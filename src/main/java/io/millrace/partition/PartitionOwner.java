@@ -56,7 +56,7 @@ final class PartitionOwner implements PendingAppends.Settler {
     private final Completions completions = new Completions();
     private final ExpiryTimer expiry;
     private final GroupCommit<PartitionWriter> commit;
-    private final StartCheckpoint starts;
+    private final LogStartCheckpointer starts;
 
     private int looksLeft;
     private boolean retentionUnderWay;
@@ -70,7 +70,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         this.lagMaxMs = lagMaxMs;
         this.expiry = new ExpiryTimer(vertx, clock, this::expirePending);
         this.commit = new GroupCommit<>(vertx, clock, flusher, this::onCommitted);
-        this.starts = new StartCheckpoint(flusher);
+        this.starts = new LogStartCheckpointer(flusher);
     }
 
     /** How many partitions are attached; any thread. */
@@ -104,7 +104,7 @@ final class PartitionOwner implements PendingAppends.Settler {
         return lagMaxMs;
     }
 
-    StartCheckpoint starts() {
+    LogStartCheckpointer starts() {
         return starts;
     }
 
@@ -188,9 +188,8 @@ final class PartitionOwner implements PendingAppends.Settler {
         writer.publishProgress();
         if (writer.assignment().moving()) {
             if (!writer.flush().underWay()) {
-                handOver(
-                        writer); // Otherwise it moves when that flush ends. Until then it stays dequeued and its
-                                 // commands wait.
+                handOver(writer); // Otherwise it moves when that flush ends. Until then it stays dequeued and its
+                // commands wait.
             }
             return;
         }

@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.Clock;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.metrics.FlushMeter;
@@ -45,10 +45,10 @@ public final class PartitionVerticles {
     private final ContextInternal control;
     private final BrokerConfig config;
     private final Clock clock;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final ReplicaPorts ports;
     private final BlockingPool flushPool;
-    private final HangWatch hangs;
+    private final DiskStallWatchdog hangs;
     private final FlushMeter flushes = new FlushMeter();
     private final QueueBudget budget = new QueueBudget(QUEUED_COMMANDS_MAX, QUEUED_BYTES_MAX);
     private volatile Owners owners = new Owners(List.of(), 0);
@@ -76,7 +76,7 @@ public final class PartitionVerticles {
             Vertx vertx,
             BrokerConfig config,
             Clock clock,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             Function<String, Context> threads) {
         this(vertx, config, clock, directory, ReplicaPorts.alone(), threads);
     }
@@ -90,7 +90,7 @@ public final class PartitionVerticles {
             Vertx vertx,
             BrokerConfig config,
             Clock clock,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             ReplicaPorts ports,
             Function<String, Context> threads) {
         this.threads = threads;
@@ -100,7 +100,7 @@ public final class PartitionVerticles {
         this.directory = directory;
         this.ports = ports;
         this.flushPool = new BlockingPool(vertx, "millrace-flush", FLUSH_THREADS);
-        this.hangs = new HangWatch(vertx, this, directory, config.replicaLagTimeMaxMs());
+        this.hangs = new DiskStallWatchdog(vertx, this, directory, config.replicaLagTimeMaxMs());
     }
 
     /** Name of the thread of an owner, counted from 0. */
@@ -123,7 +123,7 @@ public final class PartitionVerticles {
     }
 
     /** Returns the tracker for I/O on logs that have no owner. */
-    FileWork hostingWork() {
+    FileIoTracker hostingWork() {
         return hangs.hosting();
     }
 
@@ -145,7 +145,7 @@ public final class PartitionVerticles {
     }
 
     /** Yields several partitions at once. */
-    void giveWay(Set<TierKey> partitions) {
+    void giveWay(Set<TieredPartitionId> partitions) {
         ports.withdrawals()
                 .withdrawAll(partitions)
                 .onFailure(undecided -> log.warn(
@@ -228,7 +228,7 @@ public final class PartitionVerticles {
     }
 
     /** See {@link ReplicaPorts#separation}. */
-    public Supplier<Optional<Refusal>> separation() {
+    public Supplier<Optional<OperationError>> separation() {
         return ports.separation();
     }
 

@@ -3,17 +3,17 @@ package io.millrace.partition;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
 import io.millrace.common.ActiveProducer;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.config.TopicConfig;
 import io.millrace.partition.flush.FlushMember;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.role.FollowerWriter;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.partition.role.Term;
 import io.millrace.partition.waiting.Completion;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.replica.FetchPoint;
@@ -56,13 +56,13 @@ final class PartitionWriter implements FlushMember {
     private final FollowerTracking followers;
     private final FollowerWriter following;
     private final MirrorWriter mirroring;
-    private final DamageRepair repair;
+    private final CorruptReplicaRepair repair;
     private final ProgressPublisher publisher;
 
-    PartitionWriter(HostedPartition partition, Term term, long nowMs) {
+    PartitionWriter(HostedPartition partition, PartitionLeadership partitionLeadership, long nowMs) {
         this.partition = partition;
         this.partitionLog = partition.log();
-        this.state = new ReplicaState(partitionLog, term, nowMs);
+        this.state = new ReplicaState(partitionLog, partitionLeadership, nowMs);
         this.flush = new FlushState(partitionLog);
         this.health = new StorageHealth(partitionLog);
         this.withdrawal = new IsrWithdrawal(partition, health);
@@ -72,7 +72,7 @@ final class PartitionWriter implements FlushMember {
         this.followers = new FollowerTracking(partition, state, assignment, appends);
         this.following = new FollowerWriter(partitionLog, flush, health);
         this.mirroring = new MirrorWriter(partition, state, following);
-        this.repair = new DamageRepair(partitionLog, state, withdrawal, following);
+        this.repair = new CorruptReplicaRepair(partitionLog, state, withdrawal, following);
         this.publisher = new ProgressPublisher(partition, state, assignment, following);
     }
 
@@ -109,13 +109,13 @@ final class PartitionWriter implements FlushMember {
         appends.append(append);
     }
 
-    void verified(VerificationRequest verification, Optional<Refusal> refusal) {
+    void verified(VerificationRequest verification, Optional<OperationError> refusal) {
         appends.verified(verification, refusal);
     }
 
     /** Returns the active producers, including those learned by replication. */
     Outcome<List<ActiveProducer>> activeProducers() {
-        Optional<Refusal> down = state.closed().filter(closed -> state.down());
+        Optional<OperationError> down = state.closed().filter(closed -> state.down());
         return down.isPresent() ? new Outcome.Refused<>(down.get()) : Outcome.done(partitionLog.activeProducers());
     }
 
@@ -126,7 +126,7 @@ final class PartitionWriter implements FlushMember {
     }
 
     boolean deleteRecords(long beforeOffset, int timeoutMs, Promise<Outcome<Long>> answer) {
-        Optional<Refusal> mirror = state.notForProducers();
+        Optional<OperationError> mirror = state.notForProducers();
         if (mirror.isPresent()) {
             return answer.tryComplete(new Outcome.Refused<>(mirror.get()));
         }
@@ -175,7 +175,7 @@ final class PartitionWriter implements FlushMember {
     Outcome<Boolean> relocate(LogMoves moves, FutureReplica copy) {
         if (state.retired()) {
             return Outcome.refused(
-                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
                     partition.topicPartition() + " is no longer hosted on this broker");
         }
         try {
@@ -195,17 +195,17 @@ final class PartitionWriter implements FlushMember {
     // ---- leader epochs
 
     /** Starts a new leader epoch, or applies a newer registration within the current one. Ignores stale updates. */
-    boolean begin(Term term) {
-        if (state.down() || term.leaderEpoch() < state.leaderEpoch()) {
+    boolean begin(PartitionLeadership partitionLeadership) {
+        if (state.down() || partitionLeadership.leaderEpoch() < state.leaderEpoch()) {
             return false;
         }
-        if (term.leaderEpoch() == state.leaderEpoch()) {
-            return adopt(term);
+        if (partitionLeadership.leaderEpoch() == state.leaderEpoch()) {
+            return adopt(partitionLeadership);
         }
         try {
-            if (term.leading() && !term.mirroring()) {
-                TierStart.continueFrom(partitionLog, partition.tier());
-                partitionLog.beginLeaderEpoch(term.leaderEpoch());
+            if (partitionLeadership.leading() && !partitionLeadership.mirroring()) {
+                TieredLogAlignment.continueFrom(partitionLog, partition.tier());
+                partitionLog.beginLeaderEpoch(partitionLeadership.leaderEpoch());
             }
         } catch (IOException failure) {
             health.writeFailed(failure);
@@ -215,13 +215,13 @@ final class PartitionWriter implements FlushMember {
                 "{}: leader is broker {} in leader epoch {} (previous epoch {}), log end offset {}, high"
                         + " watermark {}",
                 partition.topicPartition(),
-                term.leader(),
-                term.leaderEpoch(),
+                partitionLeadership.leader(),
+                partitionLeadership.leaderEpoch(),
                 state.leaderEpoch(),
                 partitionLog.logEnd().offset(),
                 state.highWatermark());
-        state.begin(term, assignment.owner().nowMs());
-        if (term.leading()) {
+        state.begin(partitionLeadership, assignment.owner().nowMs());
+        if (partitionLeadership.leading()) {
             repair.onLeading();
         }
         state.closed().ifPresent(reason -> {
@@ -232,16 +232,16 @@ final class PartitionWriter implements FlushMember {
         return true;
     }
 
-    private boolean adopt(Term term) {
-        state.adopt(term);
+    private boolean adopt(PartitionLeadership partitionLeadership) {
+        state.adopt(partitionLeadership);
         if (!(state.role() instanceof ReplicaRole.Leading leading)) {
             return false;
         }
-        followers.adopt(leading.state(), term.registration());
+        followers.adopt(leading.state(), partitionLeadership.registration());
         return true;
     }
 
-    boolean retire(Refusal reason) {
+    boolean retire(OperationError reason) {
         state.retire();
         goDown(reason);
         return true;
@@ -254,22 +254,23 @@ final class PartitionWriter implements FlushMember {
 
     void shutDown() {
         if (!state.down()) {
-            goDown(new Refusal(Refusal.Reason.SHUTTING_DOWN, "this broker is shutting down; retry shortly"));
+            goDown(new OperationError(
+                    OperationError.Reason.SHUTTING_DOWN, "this broker is shutting down; retry shortly"));
         }
     }
 
     /** Takes the partition offline after an invariant violation, to prevent further harm. */
-    Refusal goOffline(Throwable broken) {
-        Refusal refusal = new Refusal(
-                Refusal.Reason.STORAGE_ERROR,
+    OperationError goOffline(Throwable broken) {
+        OperationError operationError = new OperationError(
+                OperationError.Reason.STORAGE_ERROR,
                 partition.topicPartition() + " is offline after an internal error (" + broken
                         + "); restart this broker and report the stack trace from its log");
         log.error("{}: marking the partition offline", partition.topicPartition(), broken);
-        goDown(refusal);
-        return refusal;
+        goDown(operationError);
+        return operationError;
     }
 
-    private void goDown(Refusal reason) {
+    private void goDown(OperationError reason) {
         state.goDown(reason);
         appends.failAll(reason);
         deletions.failAll(reason);
@@ -282,7 +283,7 @@ final class PartitionWriter implements FlushMember {
      * As a follower, applies the leader's fetch response. The result is false if it is for another leader epoch or log
      * end offset.
      */
-    Outcome<Boolean> follow(LeaderAnswer answer) {
+    Outcome<Boolean> follow(LeaderFetchResult answer) {
         if (state.down() || !(state.role() instanceof ReplicaRole.Following follows)) {
             return Outcome.done(false);
         }
@@ -305,7 +306,7 @@ final class PartitionWriter implements FlushMember {
      * As the leader of a mirror partition, applies the source's fetch response. The result is false if it is for
      * another leader epoch or log end offset.
      */
-    Outcome<Boolean> mirror(LeaderAnswer answer) {
+    Outcome<Boolean> mirror(LeaderFetchResult answer) {
         return mirroring.apply(answer, assignment.owner().nowMs());
     }
 

@@ -1,6 +1,6 @@
 package io.millrace.partition;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.ReplicaRole;
@@ -92,7 +92,7 @@ final class ProgressPublisher {
         publishDisturbing(snapshotAt(partition.snapshot().highWatermark()));
     }
 
-    void publishClosed(Refusal reason) {
+    void publishClosed(OperationError reason) {
         publishDisturbing(partition.snapshot().closedBecause(reason));
     }
 

@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.partition.role.ReplicaState;
 import io.millrace.storage.PartitionLog;
 import io.vertx.core.Promise;
@@ -89,14 +89,14 @@ final class RecordDeletions {
 
     private Outcome<Long> timedOut(Deletion deletion) {
         return Outcome.refused(
-                Refusal.Reason.TIMED_OUT,
+                OperationError.Reason.TIMED_OUT,
                 log.topicPartition() + ": the records before offset " + deletion.firstKept()
                         + " were deleted on the leader, but the request timed out before all in-sync replicas had"
                         + " deleted them. They can reappear after a leader change, so retry the deletion");
     }
 
     /** Fails all pending deletions, because this broker is no longer the leader. */
-    void failAll(Refusal reason) {
+    void failAll(OperationError reason) {
         waiting.forEach(deletion -> deletion.answer().complete(new Outcome.Refused<>(reason)));
         waiting.clear();
     }

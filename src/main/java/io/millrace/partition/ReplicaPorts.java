@@ -2,8 +2,8 @@ package io.millrace.partition;
 
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.runtime.IsrChanges;
-import io.millrace.cluster.runtime.Withdrawals;
-import io.millrace.common.Refusal;
+import io.millrace.cluster.runtime.IsrWithdrawals;
+import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,13 +19,13 @@ import java.util.function.Supplier;
 public record ReplicaPorts(
         IsrChanges isrChanges,
         FollowerListener followers,
-        Withdrawals withdrawals,
-        Supplier<Optional<Refusal>> separation) {
+        IsrWithdrawals withdrawals,
+        Supplier<Optional<OperationError>> separation) {
     /** Returns the ports of a standalone broker, which never fetches or changes an ISR. */
     public static ReplicaPorts alone() {
         return new ReplicaPorts(
-                proposal -> Future.succeededFuture(new IsrOutcome.Refused(
-                        new Refusal(Refusal.Reason.INVALID_REQUEST, "a standalone broker does not change the ISR"))),
+                proposal -> Future.succeededFuture(new IsrOutcome.Refused(new OperationError(
+                        OperationError.Reason.INVALID_REQUEST, "a standalone broker does not change the ISR"))),
                 partition -> {},
                 (topicId, partition) -> Future.succeededFuture(),
                 Optional::empty);

@@ -1,8 +1,8 @@
 package io.millrace.peer;
 
 import io.millrace.common.BusAddress;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -34,7 +34,7 @@ public final class EventBusPeerCalls implements PeerCalls {
 
     private final Vertx vertx;
     private final int nodeId;
-    private final Map<Integer, PeerLane> lanes = new ConcurrentHashMap<>();
+    private final Map<Integer, InFlightPeerCalls> lanes = new ConcurrentHashMap<>();
     private final Map<String, Function<?, ?>> answerers = new ConcurrentHashMap<>();
 
     public EventBusPeerCalls(Vertx vertx, int nodeId) {
@@ -49,7 +49,7 @@ public final class EventBusPeerCalls implements PeerCalls {
     @Override
     public <Q, R> Future<Outcome<R>> call(int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
         Promise<Outcome<R>> promise = ((ContextInternal) vertx.getOrCreateContext()).promise();
-        lanes.computeIfAbsent(toNodeId, PeerLane::new).begin(promise).ifPresent(call -> {
+        lanes.computeIfAbsent(toNodeId, InFlightPeerCalls::new).begin(promise).ifPresent(call -> {
             if (toNodeId == nodeId) {
                 callHere(call, kind, question, timeoutMs);
             } else {
@@ -59,7 +59,7 @@ public final class EventBusPeerCalls implements PeerCalls {
         return promise.future();
     }
 
-    private <Q, R> void callHere(PeerLane.Call<R> call, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+    private <Q, R> void callHere(InFlightPeerCalls.Call<R> call, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
         long timer = vertx.setTimer(timeoutMs, late -> call.endUnanswered("timed out handling its own request"));
         askHere(kind, question).onSuccess(answer -> {
             vertx.cancelTimer(timer);
@@ -68,7 +68,7 @@ public final class EventBusPeerCalls implements PeerCalls {
     }
 
     private <Q, R> void callOther(
-            PeerLane.Call<R> call, int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+            InFlightPeerCalls.Call<R> call, int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
         DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeoutMs);
         vertx.eventBus()
                 .<Buffer>request(address(toNodeId, kind), PeerMessages.question(kind, question), options)
@@ -87,7 +87,7 @@ public final class EventBusPeerCalls implements PeerCalls {
         };
     }
 
-    private static <R> void end(PeerLane.Call<R> call, PeerRequest<?, R> kind, Buffer answer) {
+    private static <R> void end(InFlightPeerCalls.Call<R> call, PeerRequest<?, R> kind, Buffer answer) {
         try {
             call.end(PeerMessages.readAnswer(kind, answer));
         } catch (IOException unreadable) {
@@ -145,7 +145,7 @@ public final class EventBusPeerCalls implements PeerCalls {
     }
 
     private void endCalls(int lostNodeId) {
-        PeerLane lane = lanes.get(lostNodeId);
+        InFlightPeerCalls lane = lanes.get(lostNodeId);
         if (lane != null) {
             lane.lost();
         }

@@ -1,8 +1,8 @@
 package io.millrace.peer;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -47,10 +47,10 @@ final class PeerMessages {
                 out.writeByte(DONE);
                 kind.answer().write(out, done.value());
             } else {
-                Refusal refusal = ((Outcome.Refused<R>) outcome).refusal();
-                String sentence = refusal.message();
+                OperationError operationError = ((Outcome.Refused<R>) outcome).refusal();
+                String sentence = operationError.message();
                 out.writeByte(REFUSED);
-                out.writeUTF(refusal.reason().name());
+                out.writeUTF(operationError.reason().name());
                 out.writeUTF(sentence.substring(0, Math.min(sentence.length(), MAX_SENTENCE_CHARS)));
             }
         });

@@ -89,7 +89,7 @@ public final class RequestDecoder {
     private static Request read(ApiKeys key, short version, ByteBuf frame) {
         RequestReadable readable = readable(frame);
         RequestHeaderData header = header(key, version, readable);
-        if (CrowdedKeys.concern(key)) {
+        if (HashCollisionGuard.concern(key)) {
             readable.guard(key.messageType.requestSchemas()[version]);
         }
         RequestAndSize parsed = AbstractRequest.parseRequest(key, version, readable);

@@ -121,8 +121,8 @@ final class RequestReadable implements Readable {
      */
     @Override
     public int remaining() {
-        if (lastNumber > CrowdedKeys.HARMLESS_COUNT && guarded != null) {
-            CrowdedKeys.check(guarded, buffer.duplicate().position(bodyPosition));
+        if (lastNumber > HashCollisionGuard.HARMLESS_COUNT && guarded != null) {
+            HashCollisionGuard.check(guarded, buffer.duplicate().position(bodyPosition));
             guarded = null;
         }
         return Math.min(buffer.remaining(), fieldsLeft);

@@ -58,12 +58,12 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
                 List.of(
                         QuotaEntity.of(theUser, theClient),
                         QuotaEntity.of(theUser, everyOther),
-                        QuotaEntity.of(QuotaSubject.USER, theUser),
+                        QuotaEntity.of(QuotaEntityType.USER, theUser),
                         QuotaEntity.of(everyOther, theClient),
                         QuotaEntity.of(everyOther, everyOther),
-                        QuotaEntity.of(QuotaSubject.USER, everyOther),
-                        QuotaEntity.of(QuotaSubject.CLIENT_ID, theClient),
-                        QuotaEntity.of(QuotaSubject.CLIENT_ID, everyOther)),
+                        QuotaEntity.of(QuotaEntityType.USER, everyOther),
+                        QuotaEntity.of(QuotaEntityType.CLIENT_ID, theClient),
+                        QuotaEntity.of(QuotaEntityType.CLIENT_ID, everyOther)),
                 List.of(both, both, allClients, both, both, allClients, allUsers, allUsers));
     }
 
@@ -72,8 +72,8 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKind, Double>> limits) {
         Share own = new Share(QuotaKind.CONNECTIONS, "", address);
         return first(
                 List.of(
-                        QuotaEntity.of(QuotaSubject.IP, Optional.of(address)),
-                        QuotaEntity.of(QuotaSubject.IP, Optional.empty())),
+                        QuotaEntity.of(QuotaEntityType.IP, Optional.of(address)),
+                        QuotaEntity.of(QuotaEntityType.IP, Optional.empty())),
                 List.of(own, own));
     }
 

@@ -43,7 +43,7 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
         }
         Set<String> seen = new HashSet<>();
         for (Name part : names) {
-            if (QuotaSubject.named(part.subject()).isEmpty()) {
+            if (QuotaEntityType.named(part.subject()).isEmpty()) {
                 return Optional.of("Unsupported quota entity type '" + part.subject()
                         + "'. The supported types are user, client-id and ip.");
             }
@@ -53,7 +53,7 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
             if (part.name().filter(String::isEmpty).isPresent()) {
                 return Optional.of("The " + part.subject() + " name must not be empty.");
             }
-            if (part.subject().equals(QuotaSubject.IP.word())
+            if (part.subject().equals(QuotaEntityType.IP.word())
                     && part.name().filter(name -> IpAddress.of(name).isEmpty()).isPresent()) {
                 return Optional.of("'" + part.name().get() + "' is not a valid IP address, such as 10.1.2.3.");
             }
@@ -86,15 +86,15 @@ public record QuotaChange(List<Name> names, List<Wish> wishes) {
     }
 
     private boolean isOfAddress() {
-        return names.stream().anyMatch(part -> part.subject().equals(QuotaSubject.IP.word()));
+        return names.stream().anyMatch(part -> part.subject().equals(QuotaEntityType.IP.word()));
     }
 
     /** Returns the entity. The change must be valid. */
     public QuotaEntity entity() {
-        Map<QuotaSubject, Optional<String>> parts = new HashMap<>();
+        Map<QuotaEntityType, Optional<String>> parts = new HashMap<>();
         for (Name part : names) {
-            QuotaSubject subject = QuotaSubject.named(part.subject()).orElseThrow();
-            parts.put(subject, subject == QuotaSubject.IP ? part.name().map(IpAddress::canonical) : part.name());
+            QuotaEntityType subject = QuotaEntityType.named(part.subject()).orElseThrow();
+            parts.put(subject, subject == QuotaEntityType.IP ? part.name().map(IpAddress::canonical) : part.name());
         }
         return new QuotaEntity(parts);
     }

@@ -11,17 +11,17 @@ import java.util.stream.Collectors;
  * @param names the name for each entity type; empty for the default, which applies to all entities without their own
  *     quota
  */
-public record QuotaEntity(Map<QuotaSubject, Optional<String>> names) {
+public record QuotaEntity(Map<QuotaEntityType, Optional<String>> names) {
     public QuotaEntity {
         names = Map.copyOf(names);
     }
 
-    static QuotaEntity of(QuotaSubject subject, Optional<String> name) {
+    static QuotaEntity of(QuotaEntityType subject, Optional<String> name) {
         return new QuotaEntity(Map.of(subject, name));
     }
 
     static QuotaEntity of(Optional<String> user, Optional<String> client) {
-        return new QuotaEntity(Map.of(QuotaSubject.USER, user, QuotaSubject.CLIENT_ID, client));
+        return new QuotaEntity(Map.of(QuotaEntityType.USER, user, QuotaEntityType.CLIENT_ID, client));
     }
 
     /** Returns a human-readable form, such as {@code user 'ann', client-id (default)}. */

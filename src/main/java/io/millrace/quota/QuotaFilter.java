@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param parts the components that an entity must match
  * @param strict whether the entity must have no other components
  */
-public record QuotaFilter(Map<QuotaSubject, Match> parts, boolean strict) {
+public record QuotaFilter(Map<QuotaEntityType, Match> parts, boolean strict) {
     public QuotaFilter {
         parts = Map.copyOf(parts);
     }

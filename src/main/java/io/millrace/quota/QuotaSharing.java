@@ -86,7 +86,7 @@ public final class QuotaSharing {
         for (int index = 0; index < present.length; index++) {
             demands[index + 1] = present[index].demands().getOrDefault(share, 0.0);
         }
-        return QuotaParts.of(demands, 0);
+        return QuotaAllocator.of(demands, 0);
     }
 
     private Map<Share, Double> demands(long tookMs) {

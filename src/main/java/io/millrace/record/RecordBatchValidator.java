@@ -1,7 +1,7 @@
 package io.millrace.record;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class RecordBatchValidator {
      *     buffer if the batch was recompressed
      */
     public Outcome<ByteBuffer> validateClient(ByteBuffer batches, Rules rules, long nowMs) {
-        Refusal fault = checkWhole(batches, rules);
+        OperationError fault = checkWhole(batches, rules);
         if (fault == null) {
             fault = checkClientHeader();
         }
@@ -64,7 +64,7 @@ public final class RecordBatchValidator {
         List<ByteBuffer> checked = new ArrayList<>(1);
         int sizeBytes = 0;
         for (int next = batches.position(); next < batches.limit(); ) {
-            Refusal fault = checkBytes(batches, next);
+            OperationError fault = checkBytes(batches, next);
             if (fault == null) {
                 fault = checkOffsets();
             }
@@ -96,13 +96,13 @@ public final class RecordBatchValidator {
         int position = batches.position();
         long nextOffset = 0;
         while (position < batches.limit()) {
-            Refusal fault = checkBytes(batches, position);
+            OperationError fault = checkBytes(batches, position);
             if (fault != null) {
                 return new Outcome.Refused<>(fault);
             }
             if (batch.baseOffset() < nextOffset || batch.lastOffsetDelta() < 0) {
                 return Outcome.refused(
-                        Refusal.Reason.CORRUPT_MESSAGE,
+                        OperationError.Reason.CORRUPT_MESSAGE,
                         "a batch from the leader has invalid offsets " + batch.baseOffset() + " to "
                                 + batch.lastOffset() + "; the previous batch ends at offset " + (nextOffset - 1));
             }
@@ -113,88 +113,88 @@ public final class RecordBatchValidator {
     }
 
     /** Points {@link #batch} at {@code position} if a valid batch is there. */
-    private @Nullable Refusal checkBytes(ByteBuffer batches, int position) {
+    private @Nullable OperationError checkBytes(ByteBuffer batches, int position) {
         int available = batches.limit() - position;
         if (available < RecordBatch.HEADER_BYTES) {
             return refusal(
-                    Refusal.Reason.CORRUPT_MESSAGE,
+                    OperationError.Reason.CORRUPT_MESSAGE,
                     "a record batch of " + available + " bytes is shorter than its header");
         }
         batch.wrap(batches, position);
         if (batch.magic() != RecordBatch.MAGIC) {
             return refusal(
-                    Refusal.Reason.INVALID_RECORD,
+                    OperationError.Reason.INVALID_RECORD,
                     "a record batch has magic " + batch.magic()
                             + ", but only magic 2 is supported (clients of version 0.11 or later)");
         }
         if (batch.sizeBytes() < RecordBatch.HEADER_BYTES || batch.sizeBytes() > available) {
             return refusal(
-                    Refusal.Reason.CORRUPT_MESSAGE,
+                    OperationError.Reason.CORRUPT_MESSAGE,
                     "a record batch declares a size of " + batch.sizeBytes() + " bytes, but " + available
                             + " bytes are available");
         }
         return batch.crcIsValid()
                 ? null
                 : refusal(
-                        Refusal.Reason.CORRUPT_MESSAGE,
+                        OperationError.Reason.CORRUPT_MESSAGE,
                         "a record batch does not match its checksum " + Integer.toHexString(batch.crc()));
     }
 
-    private @Nullable Refusal checkWhole(ByteBuffer batches, Rules rules) {
+    private @Nullable OperationError checkWhole(ByteBuffer batches, Rules rules) {
         int position = batches.position();
         // Check the size first, to avoid computing the checksum of an oversized batch.
         if (batches.remaining() >= RecordBatch.HEADER_BYTES
                 && batch.wrap(batches, position).sizeBytes() > rules.maxBatchBytes) {
             return tooLarge(batch.sizeBytes(), rules);
         }
-        Refusal fault = checkBytes(batches, position);
+        OperationError fault = checkBytes(batches, position);
         if (fault != null) {
             return fault;
         }
         return batch.sizeBytes() == batches.remaining()
                 ? null
                 : refusal(
-                        Refusal.Reason.INVALID_RECORD,
+                        OperationError.Reason.INVALID_RECORD,
                         "a produce request must contain exactly one record batch per partition");
     }
 
-    private static Refusal tooLarge(int sizeBytes, Rules rules) {
+    private static OperationError tooLarge(int sizeBytes, Rules rules) {
         return refusal(
-                Refusal.Reason.MESSAGE_TOO_LARGE,
+                OperationError.Reason.MESSAGE_TOO_LARGE,
                 "a record batch of " + sizeBytes + " bytes is larger than max.message.bytes=" + rules.maxBatchBytes);
     }
 
-    private @Nullable Refusal checkOffsets() {
+    private @Nullable OperationError checkOffsets() {
         if (batch.recordCount() <= 0 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
             return refusal(
-                    Refusal.Reason.INVALID_RECORD,
+                    OperationError.Reason.INVALID_RECORD,
                     "a record batch has " + batch.recordCount()
                             + " records, which is inconsistent with its last offset delta " + batch.lastOffsetDelta());
         }
         return Compression.ofId(batch.compressionId()).isPresent()
                 ? null
                 : refusal(
-                        Refusal.Reason.UNSUPPORTED_COMPRESSION_TYPE,
+                        OperationError.Reason.UNSUPPORTED_COMPRESSION_TYPE,
                         "a record batch has unknown compression type ID " + batch.compressionId());
     }
 
-    private @Nullable Refusal checkClientHeader() {
+    private @Nullable OperationError checkClientHeader() {
         if (batch.baseOffset() != 0) {
             return refusal(
-                    Refusal.Reason.INVALID_RECORD,
+                    OperationError.Reason.INVALID_RECORD,
                     "a record batch from a client must have base offset 0, but has " + batch.baseOffset());
         }
         if (batch.isControl()) {
-            return refusal(Refusal.Reason.INVALID_RECORD, "clients are not allowed to write control records");
+            return refusal(OperationError.Reason.INVALID_RECORD, "clients are not allowed to write control records");
         }
         if (batch.hasProducerId() && batch.baseSequence() < 0) {
             return refusal(
-                    Refusal.Reason.INVALID_RECORD,
+                    OperationError.Reason.INVALID_RECORD,
                     "a record batch from producer " + batch.producerId() + " has invalid sequence number "
                             + batch.baseSequence());
         }
         if (batch.isTransactional() && !batch.hasProducerId()) {
-            return refusal(Refusal.Reason.INVALID_RECORD, "a transactional record batch has no producer ID");
+            return refusal(OperationError.Reason.INVALID_RECORD, "a transactional record batch has no producer ID");
         }
         return checkOffsets();
     }
@@ -229,7 +229,7 @@ public final class RecordBatchValidator {
 
     private Outcome<ByteBuffer> applyToRecords(ByteBuffer batches, Rules rules, long nowMs, boolean recompress) {
         RecordBatchBuilder copy = recompress ? copyOf(batch, rules, nowMs) : null;
-        RecordFaults faults = new RecordFaults();
+        InvalidRecordCollector faults = new InvalidRecordCollector();
         int expected = 0;
         long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         try (RecordReader reader = RecordReader.open(batch, rules.maxRecordBytes)) {
@@ -237,7 +237,7 @@ public final class RecordBatchValidator {
                 long delta = reader.offset() - batch.baseOffset();
                 if (delta != expected) {
                     return Outcome.refused(
-                            Refusal.Reason.INVALID_RECORD,
+                            OperationError.Reason.INVALID_RECORD,
                             "record " + expected + " of the batch has invalid offset delta " + delta);
                 }
                 checkRecord(reader, expected++, rules, nowMs, faults);
@@ -248,9 +248,9 @@ public final class RecordBatchValidator {
                 }
             }
         } catch (CorruptRecordException badRecords) {
-            return Outcome.refused(Refusal.Reason.INVALID_RECORD, String.valueOf(badRecords.getMessage()));
+            return Outcome.refused(OperationError.Reason.INVALID_RECORD, String.valueOf(badRecords.getMessage()));
         }
-        Optional<Refusal> refusal = faults.refusal();
+        Optional<OperationError> refusal = faults.refusal();
         if (refusal.isPresent()) {
             return new Outcome.Refused<>(refusal.get());
         }
@@ -272,12 +272,13 @@ public final class RecordBatchValidator {
         return rules.logAppendTime ? copy.logAppendTime(nowMs) : copy;
     }
 
-    private static void checkRecord(RecordReader record, int index, Rules rules, long nowMs, RecordFaults faults) {
+    private static void checkRecord(
+            RecordReader record, int index, Rules rules, long nowMs, InvalidRecordCollector faults) {
         if (rules.compacted && record.key() == null) {
-            faults.add(index, Refusal.Reason.INVALID_RECORD, "has no key, but a compacted topic requires one");
+            faults.add(index, OperationError.Reason.INVALID_RECORD, "has no key, but a compacted topic requires one");
         } else if (!rules.logAppendTime) {
             timestampFault(record.timestampMs(), rules, nowMs)
-                    .ifPresent(fault -> faults.add(index, Refusal.Reason.INVALID_TIMESTAMP, fault));
+                    .ifPresent(fault -> faults.add(index, OperationError.Reason.INVALID_TIMESTAMP, fault));
         }
     }
 
@@ -294,7 +295,7 @@ public final class RecordBatchValidator {
                 : Optional.empty();
     }
 
-    private static Refusal refusal(Refusal.Reason reason, String message) {
-        return new Refusal(reason, message);
+    private static OperationError refusal(OperationError.Reason reason, String message) {
+        return new OperationError(reason, message);
     }
 }

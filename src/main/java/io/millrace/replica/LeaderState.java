@@ -4,7 +4,7 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
 import io.millrace.common.Invariants;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import java.util.List;
 import java.util.Optional;
@@ -82,13 +82,13 @@ public final class LeaderState {
     }
 
     /** Rejects an append before it is written if it could never be acknowledged. */
-    public Optional<Refusal> admit(short acks, int minInSyncReplicas) {
+    public Optional<OperationError> admit(short acks, int minInSyncReplicas) {
         int required = registration().requiredInSync(minInSyncReplicas);
         if (acks != ACKS_ALL || inSync.count() >= required) {
             return Optional.empty();
         }
-        return Optional.of(new Refusal(
-                Refusal.Reason.NOT_ENOUGH_REPLICAS,
+        return Optional.of(new OperationError(
+                OperationError.Reason.NOT_ENOUGH_REPLICAS,
                 "acks=all requires " + required + " in-sync replicas (min.insync.replicas), but the ISR has "
                         + inSync.count() + "; start more replicas or lower min.insync.replicas"));
     }
@@ -96,13 +96,13 @@ public final class LeaderState {
     /**
      * Rejects the acknowledgement of records that were appended with enough in-sync replicas, but committed by too few.
      */
-    public Optional<Refusal> admitAcknowledgement(int minInSyncReplicas) {
+    public Optional<OperationError> admitAcknowledgement(int minInSyncReplicas) {
         int required = registration().requiredInSync(minInSyncReplicas);
         if (inSync.count() >= required) {
             return Optional.empty();
         }
-        return Optional.of(new Refusal(
-                Refusal.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+        return Optional.of(new OperationError(
+                OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
                 "the records were written, but the ISR has shrunk to " + inSync.count()
                         + " replicas and min.insync.replicas is " + required
                         + "; the records are lost if those replicas fail, so retry the request"));

@@ -2,7 +2,7 @@ package io.millrace.replication;
 
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.FollowerPosition;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.replication.PartitionFetch.PartitionKey;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +109,7 @@ final class FollowedPartition {
     }
 
     /** Returns whether a response matches the last position sent, and so must be applied. */
-    boolean awaits(LeaderAnswer answer) {
+    boolean awaits(LeaderFetchResult answer) {
         return state == State.STANDING && told != null && told.point().equals(answer.point());
     }
 

@@ -2,8 +2,8 @@ package io.millrace.replication;
 
 import io.millrace.common.Clock;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.replication.PartitionFetch.PartitionKey;
@@ -38,17 +38,17 @@ final class FollowerSession {
     private final ReplicaFetchRequest first;
     private final Vertx vertx;
     private final Context context;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final BlockingPool coldReads;
     private final Clock clock;
     private final ReplicationThrottle throttle;
-    private final Map<PartitionKey, StandingFetch> fetches = new HashMap<>();
+    private final Map<PartitionKey, ParkedReplicaFetch> fetches = new HashMap<>();
 
     /** The fetches that have a response ready, in service order. */
-    private final Map<PartitionKey, StandingFetch> ready = new LinkedHashMap<>();
+    private final Map<PartitionKey, ParkedReplicaFetch> ready = new LinkedHashMap<>();
 
     /** The fetches that are ready but throttled. */
-    private final Map<PartitionKey, StandingFetch> held = new LinkedHashMap<>();
+    private final Map<PartitionKey, ParkedReplicaFetch> held = new LinkedHashMap<>();
 
     /** The fetches for partitions that this broker does not know. */
     private final List<PartitionFetch> strangers = new ArrayList<>();
@@ -69,7 +69,7 @@ final class FollowerSession {
             ReplicaFetchRequest first,
             Vertx vertx,
             Context context,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             BlockingPool coldReads,
             Clock clock,
             ReplicationThrottle throttle) {
@@ -131,9 +131,9 @@ final class FollowerSession {
      * until records arrive. The exception is a fetch whose acknowledgement arrived before this broker became leader,
      * which the follower must be prompted to resend.
      */
-    private Optional<StandingFetch> nextReady() {
+    private Optional<ParkedReplicaFetch> nextReady() {
         while (!ready.isEmpty()) {
-            StandingFetch next = ready.values().iterator().next();
+            ParkedReplicaFetch next = ready.values().iterator().next();
             PartitionSnapshot snapshot = next.hosted().snapshot();
             // Cheap checks first: the divergence check needs a lookup, which is repeated for the response.
             if (!next.hasRecords(snapshot) && next.counted() && agrees(next, snapshot)) {
@@ -148,11 +148,11 @@ final class FollowerSession {
         return Optional.empty();
     }
 
-    private static boolean agrees(StandingFetch fetch, PartitionSnapshot snapshot) {
+    private static boolean agrees(ParkedReplicaFetch fetch, PartitionSnapshot snapshot) {
         return fetch.objection(fetch.fetch(), snapshot).isEmpty();
     }
 
-    private void hold(StandingFetch next) {
+    private void hold(ParkedReplicaFetch next) {
         ready.remove(next.fetch().key());
         if (held.isEmpty()) {
             vertx.setTimer(ReplicationThrottle.LOOK_AGAIN_MS, ignored -> lookAgain());
@@ -164,7 +164,7 @@ final class FollowerSession {
      * Parks a fetch until records arrive, unless some have since {@code seen}. There may still be offset updates for
      * the follower.
      */
-    private void waitOrServe(StandingFetch fetch, PartitionSnapshot seen) {
+    private void waitOrServe(ParkedReplicaFetch fetch, PartitionSnapshot seen) {
         newsDue |= fetch.hasUrgentNews(seen);
         if (!fetch.await(seen)) {
             ready.put(fetch.fetch().key(), fetch);
@@ -187,7 +187,7 @@ final class FollowerSession {
     // ---- parked fetches
 
     private void renew(PartitionFetch fetch) {
-        StandingFetch known = fetches.get(fetch.key());
+        ParkedReplicaFetch known = fetches.get(fetch.key());
         Optional<HostedPartition> hosted =
                 directory.find(fetch.key().topicId(), fetch.key().partition());
         if (known != null && (hosted.isEmpty() || hosted.get() != known.hosted() || !fetch.following())) {
@@ -202,14 +202,14 @@ final class FollowerSession {
             return;
         }
         if (known == null) {
-            known = new StandingFetch(hosted.get(), fetch, context, this::onReady);
+            known = new ParkedReplicaFetch(hosted.get(), fetch, context, this::onReady);
             fetches.put(fetch.key(), known);
         }
         boolean standing = known.renew(fetch);
         place(known, fetch, standing);
     }
 
-    private void forget(StandingFetch fetch) {
+    private void forget(ParkedReplicaFetch fetch) {
         fetch.leave();
         fetches.remove(fetch.fetch().key());
         ready.remove(fetch.fetch().key());
@@ -220,7 +220,7 @@ final class FollowerSession {
      * Records the follower's acknowledgement if its log does not diverge, and checks whether there is anything to
      * return.
      */
-    private void place(StandingFetch standing, PartitionFetch told, boolean waits) {
+    private void place(ParkedReplicaFetch standing, PartitionFetch told, boolean waits) {
         PartitionSnapshot snapshot = standing.hosted().snapshot();
         boolean agrees = standing.objection(told, snapshot).isEmpty();
         standing.counted(agrees);
@@ -243,7 +243,7 @@ final class FollowerSession {
         }
     }
 
-    private void onReady(StandingFetch fetch) {
+    private void onReady(ParkedReplicaFetch fetch) {
         if (fetches.get(fetch.fetch().key()) == fetch && fetch.standing()) {
             ready.put(fetch.fetch().key(), fetch);
             serve();
@@ -254,12 +254,12 @@ final class FollowerSession {
 
     /** Responds with the ready fetches, and periodically with high watermark and log start offset updates. */
     private void answer(Promise<OutgoingMessage> promise, int maxBytes) {
-        ReplicaReply reply = new ReplicaReply(maxBytes);
+        ReplicaResponseBuilder reply = new ReplicaResponseBuilder(maxBytes);
         strangers.forEach(reply::notLeading);
         strangers.clear();
-        Optional<StandingFetch> next = nextReady();
+        Optional<ParkedReplicaFetch> next = nextReady();
         while (next.isPresent() && reply.hasRoom() && add(reply, next.get())) {
-            StandingFetch served = next.get();
+            ParkedReplicaFetch served = next.get();
             ready.remove(served.fetch().key());
             served.answered();
             served.leave();
@@ -277,9 +277,9 @@ final class FollowerSession {
     }
 
     /** Adds the response for one fetch. Returns false if it does not fit. */
-    private boolean add(ReplicaReply reply, StandingFetch fetch) {
+    private boolean add(ReplicaResponseBuilder reply, ParkedReplicaFetch fetch) {
         PartitionSnapshot snapshot = fetch.hosted().snapshot();
-        Optional<Optional<LeaderAnswer>> objection = fetch.objection(fetch.fetch(), snapshot);
+        Optional<Optional<LeaderFetchResult>> objection = fetch.objection(fetch.fetch(), snapshot);
         if (objection.isPresent()) {
             reply.say(fetch.fetch(), objection.get());
             return true;
@@ -296,8 +296,8 @@ final class FollowerSession {
         return fits;
     }
 
-    private void addNews(ReplicaReply reply) {
-        for (StandingFetch fetch : fetches.values()) {
+    private void addNews(ReplicaResponseBuilder reply) {
+        for (ParkedReplicaFetch fetch : fetches.values()) {
             PartitionSnapshot snapshot = fetch.hosted().snapshot();
             if (fetch.hasNews(snapshot)) {
                 reply.news(fetch.hosted(), fetch.fetch(), snapshot);

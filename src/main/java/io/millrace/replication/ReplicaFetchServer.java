@@ -1,7 +1,7 @@
 package io.millrace.replication;
 
 import io.millrace.common.Clock;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.replication.ReplicaMessages.UnreadableMessage;
@@ -25,7 +25,7 @@ public final class ReplicaFetchServer {
 
     private final Vertx vertx;
     private final Clock clock;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final PartitionVerticles verticles;
     private final ReplicaTransport transport;
     private final BlockingPool coldReads;
@@ -38,7 +38,7 @@ public final class ReplicaFetchServer {
             Vertx vertx,
             Context context,
             Clock clock,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             PartitionVerticles verticles,
             ReplicaTransport transport,
             BlockingPool coldReads,

@@ -42,7 +42,7 @@ final class ReplicaFetcher {
     private final ReplicaTransport transport;
     private final Runnable wakeOwners;
     private final FollowedPartitions partitions = new FollowedPartitions();
-    private final AnswersOfLeader answers;
+    private final FetchResponseDispatcher answers;
 
     private long sessionId;
     private int sequence;
@@ -68,7 +68,7 @@ final class ReplicaFetcher {
         this.transport = transport;
         this.wakeOwners = wakeOwners;
         this.sessionId = firstSessionId;
-        this.answers = new AnswersOfLeader(leaderId, nodeId, vertx, context, partitions, throttle, this::pump);
+        this.answers = new FetchResponseDispatcher(leaderId, nodeId, vertx, context, partitions, throttle, this::pump);
     }
 
     /** Adds a partition, or rechecks the position of one already in the session. Call {@link #pump} afterwards. */
@@ -133,7 +133,7 @@ final class ReplicaFetcher {
 
     private void take(ReceivedMessage message) {
         try {
-            Optional<List<PartitionAnswer>> said = ReplicaMessages.decodeReply(message.bytes());
+            Optional<List<PartitionFetchResponse>> said = ReplicaMessages.decodeReply(message.bytes());
             if (said.isEmpty()) {
                 restart("the leader does not recognize the session");
                 return;

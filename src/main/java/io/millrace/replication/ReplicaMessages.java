@@ -1,7 +1,7 @@
 package io.millrace.replication;
 
 import io.millrace.common.TopicId;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.replica.FetchPoint;
 import io.millrace.replication.PartitionFetch.PartitionKey;
 import java.nio.BufferUnderflowException;
@@ -140,16 +140,16 @@ final class ReplicaMessages {
         out.putLong(highWatermark).putLong(logStart).putInt(length);
     }
 
-    static void put(ByteBuffer out, PartitionFetch fetch, Optional<LeaderAnswer> answer) {
+    static void put(ByteBuffer out, PartitionFetch fetch, Optional<LeaderFetchResult> answer) {
         if (answer.isEmpty()) {
             putAnswer(out, fetch, NOT_LEADING);
-        } else if (answer.get() instanceof LeaderAnswer.Diverging diverging) {
+        } else if (answer.get() instanceof LeaderFetchResult.Diverging diverging) {
             putAnswer(out, fetch, DIVERGING);
             out.putInt(diverging.epoch()).putLong(diverging.endOffsetExclusive());
-        } else if (answer.get() instanceof LeaderAnswer.OutOfRange range) {
+        } else if (answer.get() instanceof LeaderFetchResult.OutOfRange range) {
             putAnswer(out, fetch, OUT_OF_RANGE);
             out.putLong(range.logStartOffset()).putLong(range.logEndOffset());
-        } else if (answer.get() instanceof LeaderAnswer.Records records) {
+        } else if (answer.get() instanceof LeaderFetchResult.Records records) {
             putRecords(out, fetch, records.highWatermark(), records.logStartOffset(), records.sizeBytes());
             out.put(records.records());
         }
@@ -165,22 +165,22 @@ final class ReplicaMessages {
      *
      * @return empty if the leader does not know the session
      */
-    static Optional<List<PartitionAnswer>> decodeReply(ByteBuffer in) throws UnreadableMessage {
+    static Optional<List<PartitionFetchResponse>> decodeReply(ByteBuffer in) throws UnreadableMessage {
         try {
             checkVersion(in);
             boolean known = in.get() == OK;
             int count = count(in, LEAST_ANSWER_BYTES);
             List<PartitionKey> keys = new ArrayList<>(count);
-            List<Optional<LeaderAnswer>> said = new ArrayList<>(count);
+            List<Optional<LeaderFetchResult>> said = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 keys.add(key(in));
                 said.add(answer(in));
             }
             boolean held = in.remaining() >= HELD_BYTES * count;
-            List<PartitionAnswer> answers = new ArrayList<>(count);
+            List<PartitionFetchResponse> answers = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
-                answers.add(
-                        new PartitionAnswer(keys.get(i), said.get(i), held ? in.getLong() : PartitionAnswer.NOT_SAID));
+                answers.add(new PartitionFetchResponse(
+                        keys.get(i), said.get(i), held ? in.getLong() : PartitionFetchResponse.NOT_SAID));
             }
             return known ? Optional.of(answers) : Optional.empty();
         } catch (BufferUnderflowException cut) {
@@ -188,14 +188,14 @@ final class ReplicaMessages {
         }
     }
 
-    private static Optional<LeaderAnswer> answer(ByteBuffer in) throws UnreadableMessage {
+    private static Optional<LeaderFetchResult> answer(ByteBuffer in) throws UnreadableMessage {
         byte kind = in.get();
         FetchPoint point = point(in);
         return switch (kind) {
             case RECORDS ->
-                Optional.of(new LeaderAnswer.Records(point, in.getLong(), in.getLong(), records(in, in.getInt())));
-            case DIVERGING -> Optional.of(new LeaderAnswer.Diverging(point, in.getInt(), in.getLong()));
-            case OUT_OF_RANGE -> Optional.of(new LeaderAnswer.OutOfRange(point, in.getLong(), in.getLong()));
+                Optional.of(new LeaderFetchResult.Records(point, in.getLong(), in.getLong(), records(in, in.getInt())));
+            case DIVERGING -> Optional.of(new LeaderFetchResult.Diverging(point, in.getInt(), in.getLong()));
+            case OUT_OF_RANGE -> Optional.of(new LeaderFetchResult.OutOfRange(point, in.getLong(), in.getLong()));
             case NOT_LEADING -> Optional.empty();
             default -> throw new UnreadableMessage("a replica fetch response has unknown type " + kind);
         };

@@ -8,7 +8,7 @@ import io.millrace.common.Clock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.partition.HostedPartition;
-import io.millrace.replica.CopyBudget;
+import io.millrace.replica.ReplicationTokenBucket;
 
 /**
  * Throttles replication to the replicas that an operator has marked as throttled, while they are out of sync (KIP-73),
@@ -31,7 +31,7 @@ public final class ReplicationThrottle {
     private final BrokerConfig startup;
     private final ClusterView cluster;
     private final Clock clock;
-    private final CopyBudget budget = new CopyBudget();
+    private final ReplicationTokenBucket budget = new ReplicationTokenBucket();
     private long knownVersion = Long.MIN_VALUE;
 
     public ReplicationThrottle(Side side, BrokerConfig startup, ClusterView cluster, Clock clock) {

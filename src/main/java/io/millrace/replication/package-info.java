@@ -3,9 +3,9 @@
  *
  * <pre>
  *   follower broker                                              leader broker
- *   owner ─ FollowerPosition ─► ReplicaFetching ─► ReplicaFetcher ══ request: changed fetch positions ════► ReplicaFetchServer
+ *   owner ─ FollowerPosition ─► ReplicaFetchers ─► ReplicaFetcher ══ request: changed fetch positions ════► ReplicaFetchServer
  *     ▲                                               │                                                       FollowerSession
- *     └────────────── LeaderAnswer ◄──────────────────┘ ◄══ response: records, high watermarks, divergences ═══┘ ◄─ owner: log end moved
+ *     └────────────── LeaderFetchResult ◄──────────────────┘ ◄══ response: records, high watermarks, divergences ═══┘ ◄─ owner: log end moved
  * </pre>
  *
  * <p>Messages from other brokers are only hints: every response echoes its request's position, and the partition owners

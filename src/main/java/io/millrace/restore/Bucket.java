@@ -1,6 +1,6 @@
 package io.millrace.restore;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.store.s3.ObjectStore.Listed;
@@ -60,7 +60,7 @@ final class Bucket {
     }
 
     /** A line for each range of a tiered partition's offsets that the bucket lacks. */
-    List<String> missing(String folder, TierMark mark) throws IOException {
+    List<String> missing(String folder, RemoteLogRange mark) throws IOException {
         return await(TierCheck.missing(StoreRequests.to(store), folder, mark));
     }
 

@@ -5,7 +5,7 @@ import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordBatchBuilder;
 import io.millrace.record.RecordReader;
-import io.millrace.restore.Restore.ReplicaPlan;
+import io.millrace.restore.RestorePlan.ReplicaPlan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -26,13 +26,13 @@ final class CorrectedLog {
     }
 
     /** Returns empty if the log does not refer to other logs. */
-    static Optional<CorrectedLog> of(ReplicaPlan log, Restore restore) {
+    static Optional<CorrectedLog> of(ReplicaPlan log, RestorePlan restorePlan) {
         String topic = log.partition().topic();
         return switch (topic) {
             case InternalTopics.CONSUMER_OFFSETS ->
-                Optional.of(new CorrectedLog(topic, new PositionCut(restore.ends())));
+                Optional.of(new CorrectedLog(topic, new CommittedOffsetCorrection(restorePlan.ends())));
             case InternalTopics.SHARE_GROUP_STATE ->
-                Optional.of(new CorrectedLog(topic, new ShareCut(restore.endsById())));
+                Optional.of(new CorrectedLog(topic, new ShareStateCorrection(restorePlan.endsById())));
             default -> Optional.empty();
         };
     }

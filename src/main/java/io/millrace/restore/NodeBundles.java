@@ -1,6 +1,6 @@
 package io.millrace.restore;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.BackupBundle;
 import io.millrace.store.BackupIndex;
 import io.millrace.store.BackupIndex.Bundle;
@@ -24,7 +24,7 @@ final class NodeBundles {
     private final Set<Bundle> missing;
 
     /** For each entry that lacks a slice, the part before the first missing bundle. */
-    private final Map<TierKey, Entry> truncated = new HashMap<>();
+    private final Map<TieredPartitionId, Entry> truncated = new HashMap<>();
 
     /** Receives the slices of a partition in order. */
     interface SliceReader {
@@ -46,12 +46,12 @@ final class NodeBundles {
 
     /** A missing bundle held nothing of a partition if the other bundles have all its bytes. */
     private void findTruncated() throws IOException {
-        Map<TierKey, Entry> affected = new HashMap<>(index.entries());
+        Map<TieredPartitionId, Entry> affected = new HashMap<>(index.entries());
         affected.values().removeIf(entry -> firstMissing(entry).isEmpty());
         affected.forEach((key, entry) -> truncated.put(key, Entry.empty(entry.leaderEpoch())));
-        Map<TierKey, Long> foundBytes = new HashMap<>();
+        Map<TieredPartitionId, Long> foundBytes = new HashMap<>();
         read(affected, (bundle, slice) -> {
-            TierKey key = slice.partition();
+            TieredPartitionId key = slice.partition();
             foundBytes.merge(key, (long) slice.batches().length, Long::sum);
             if (bundle
                     < firstMissing(Objects.requireNonNull(affected.get(key)))
@@ -74,12 +74,12 @@ final class NodeBundles {
     }
 
     /** The backup of a partition as it was written. */
-    Optional<Backup> written(TierKey key) {
+    Optional<Backup> written(TieredPartitionId key) {
         return Optional.ofNullable(index.entries().get(key)).map(entry -> new Backup.Bundled(nodeId, entry));
     }
 
     /** The part of a backup that can be read; reports the rest. */
-    Backup readable(TierKey key, Backup.Bundled backup, Consumer<String> losses) {
+    Backup readable(TieredPartitionId key, Backup.Bundled backup, Consumer<String> losses) {
         Entry part = truncated.get(key);
         if (part == null) {
             return backup;
@@ -92,7 +92,7 @@ final class NodeBundles {
     }
 
     /** Reads each bundle once that the entries cover. */
-    void read(Map<TierKey, Entry> wanted, SliceReader reader) throws IOException {
+    void read(Map<TieredPartitionId, Entry> wanted, SliceReader reader) throws IOException {
         for (Bundle bundle : index.bundles()) {
             long sequence = bundle.sequence();
             if (missing.contains(bundle) || wanted.values().stream().noneMatch(entry -> entry.covers(sequence))) {

@@ -10,14 +10,14 @@ import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.MetadataChange.ProducerIdsClaimed;
 import io.millrace.cluster.MetadataChange.TierChanged;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.journal.MetadataCopy;
+import io.millrace.cluster.journal.MetadataBackupCodec;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.restore.Restore.ReplicaPlan;
-import io.millrace.restore.Restore.Source;
+import io.millrace.restore.RestorePlan.ReplicaPlan;
+import io.millrace.restore.RestorePlan.Source;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore.Listed;
 import java.io.IOException;
@@ -64,10 +64,11 @@ final class RestorePlanner {
         if (copy.isEmpty()) {
             return "no metadata backup";
         }
-        List<String> topics = MetadataCopy.of(bucket.read(copy.get().key())).image().topicsByName().keySet().stream()
-                .filter(name -> !InternalTopics.contains(name))
-                .sorted()
-                .toList();
+        List<String> topics =
+                MetadataBackupCodec.of(bucket.read(copy.get().key())).image().topicsByName().keySet().stream()
+                        .filter(name -> !InternalTopics.contains(name))
+                        .sorted()
+                        .toList();
         return "backed up at " + copy.get().modified() + ", "
                 + (topics.isEmpty()
                         ? "no topics"
@@ -75,12 +76,12 @@ final class RestorePlanner {
                                 + (topics.size() > NAMED ? " and " + (topics.size() - NAMED) + " more" : ""));
     }
 
-    Restore plan(int nodeId, StoredBackups backups) throws IOException {
+    RestorePlan plan(int nodeId, StoredBackups backups) throws IOException {
         String clusterId = bucket.names().clusterId();
         Listed copy = bucket.last(bucket.names().metadata())
                 .orElseThrow(() -> new IOException("The bucket has no metadata backup for cluster " + clusterId
                         + ". The metadata was never backed up (remote.backup.interval.ms)."));
-        ClusterState found = MetadataCopy.of(bucket.read(copy.key()));
+        ClusterState found = MetadataBackupCodec.of(bucket.read(copy.key()));
         if (!found.image().brokers().containsKey(nodeId)) {
             throw new IOException("Cluster " + clusterId + " has no broker " + nodeId + ". Set node.id to one of "
                     + found.image().brokers().keySet().stream().sorted().toList() + ".");
@@ -101,12 +102,12 @@ final class RestorePlanner {
                 .toList();
         for (TopicRegistration topic : topics) {
             for (PartitionRegistration partition : topic.partitions()) {
-                TierKey key = new TierKey(topic.id(), partition.partition());
+                TieredPartitionId key = new TieredPartitionId(topic.id(), partition.partition());
                 TopicPartition name = new TopicPartition(topic.name(), partition.partition());
                 Consumer<String> losses = line -> missing.add(name + ", " + line + ".");
                 String manifest = lists.getOrDefault(bucket.names().folder(key), "");
-                Optional<TierMark> known = found.image().tier(topic.id(), partition.partition());
-                Optional<TierMark> mark = tier(topic, key, manifest, known, losses);
+                Optional<RemoteLogRange> known = found.image().tier(topic.id(), partition.partition());
+                Optional<RemoteLogRange> mark = tier(topic, key, manifest, known, losses);
                 if (mark.isPresent() || known.isPresent()) {
                     changes.add(new TierChanged(topic.id(), partition.partition(), mark));
                 }
@@ -124,7 +125,7 @@ final class RestorePlanner {
                 ReplicaPlan replica = replica(name, topic.id(), mark, backup);
                 ends.put(
                         name,
-                        mark.map(TierMark::endOffset)
+                        mark.map(RemoteLogRange::endOffset)
                                 .or(() -> backup.map(Backup::endOffset))
                                 .orElse(0L));
                 if (replica.source() == Source.COPY && partition.replicas().size() <= minority) {
@@ -135,7 +136,7 @@ final class RestorePlanner {
                 }
             }
         }
-        return new Restore(found.apply(changes), nodeId, copy.modified(), logs, ends, List.copyOf(scarce), missing);
+        return new RestorePlan(found.apply(changes), nodeId, copy.modified(), logs, ends, List.copyOf(scarce), missing);
     }
 
     /** All replicas start with the same records, so all are in the ISR. */
@@ -159,8 +160,12 @@ final class RestorePlanner {
      * Derives a partition's remote log from the newest manifest in the bucket. Reports missing objects that the
      * metadata or the manifest references.
      */
-    private Optional<TierMark> tier(
-            TopicRegistration topic, TierKey key, String manifest, Optional<TierMark> known, Consumer<String> losses)
+    private Optional<RemoteLogRange> tier(
+            TopicRegistration topic,
+            TieredPartitionId key,
+            String manifest,
+            Optional<RemoteLogRange> known,
+            Consumer<String> losses)
             throws IOException {
         String folder = bucket.names().folder(key);
         boolean turnedOff = "false".equalsIgnoreCase(topic.overrides().get("remote.storage.enable"));
@@ -172,7 +177,7 @@ final class RestorePlanner {
         if (manifest.isEmpty()) {
             return Optional.empty();
         }
-        TierMark mark = StoredTier.of(bucket, folder, manifest, known);
+        RemoteLogRange mark = StoredTier.of(bucket, folder, manifest, known);
         if (!turnedOff) {
             bucket.missing(folder, mark).forEach(losses);
         }
@@ -187,7 +192,7 @@ final class RestorePlanner {
     }
 
     private static ReplicaPlan replica(
-            TopicPartition name, TopicId topicId, Optional<TierMark> mark, Optional<Backup> backup) {
+            TopicPartition name, TopicId topicId, Optional<RemoteLogRange> mark, Optional<Backup> backup) {
         if (mark.isPresent()) {
             return new ReplicaPlan(
                     name, topicId, mark.get().isEmpty() ? Source.NOWHERE : Source.STORE, Optional.empty());

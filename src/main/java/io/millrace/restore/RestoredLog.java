@@ -1,7 +1,7 @@
 package io.millrace.restore;
 
 import io.millrace.record.RecordBatch;
-import io.millrace.storage.directory.NewSegment;
+import io.millrace.storage.directory.RestoredSegment;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ final class RestoredLog {
 
     private final Path directory;
     private final Backup backup;
-    private final List<NewSegment> segments = new ArrayList<>();
+    private final List<RestoredSegment> segments = new ArrayList<>();
 
     RestoredLog(Path directory, Backup backup) {
         this.directory = directory;
@@ -32,7 +32,7 @@ final class RestoredLog {
 
     void append(long baseOffset, byte[] batches) throws IOException {
         if (segments.isEmpty() || last().sizeBytes() >= SEGMENT_BYTES) {
-            segments.add(new NewSegment(directory, baseOffset));
+            segments.add(new RestoredSegment(directory, baseOffset));
         }
         last().add(batches);
     }
@@ -46,7 +46,7 @@ final class RestoredLog {
         List<String> defects = new ArrayList<>();
         long sizeBytes = 0;
         long endOffset = 0;
-        for (NewSegment segment : segments) {
+        for (RestoredSegment segment : segments) {
             endOffset = verify(segment, endOffset, corrected, defects);
             sizeBytes += segment.sizeBytes();
         }
@@ -58,7 +58,7 @@ final class RestoredLog {
         if (correction.isPresent()) {
             last().add(correction.get());
         }
-        for (NewSegment segment : segments) {
+        for (RestoredSegment segment : segments) {
             segment.flush();
         }
         return defects.stream().findFirst();
@@ -66,7 +66,7 @@ final class RestoredLog {
 
     /** Returns the offset after the last batch. */
     private static long verify(
-            NewSegment segment, long fromOffset, Optional<CorrectedLog> corrected, List<String> defects)
+            RestoredSegment segment, long fromOffset, Optional<CorrectedLog> corrected, List<String> defects)
             throws IOException {
         long nextOffset = fromOffset;
         RecordBatch batch = new RecordBatch();
@@ -95,7 +95,7 @@ final class RestoredLog {
         return nextOffset;
     }
 
-    private NewSegment last() {
+    private RestoredSegment last() {
         return segments.get(segments.size() - 1);
     }
 }

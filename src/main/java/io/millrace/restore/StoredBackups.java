@@ -1,11 +1,11 @@
 package io.millrace.restore;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.BackupIndex;
 import io.millrace.store.LogBackup;
 import io.millrace.store.LogBackup.Piece;
+import io.millrace.store.ObjectChecksums;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.ObjectSums;
 import io.millrace.store.UnreadableObjectException;
 import io.millrace.tiering.backup.NodeIndexes;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class StoredBackups {
     }
 
     /** The newest backup of a partition, up to its first missing object; the offsets from there on are reported. */
-    Optional<Backup> newest(TierKey key, Consumer<String> losses) throws IOException {
+    Optional<Backup> newest(TieredPartitionId key, Consumer<String> losses) throws IOException {
         List<Backup> candidates = new ArrayList<>();
         nodes.values().forEach(node -> node.written(key).ifPresent(candidates::add));
         pieces(key).ifPresent(candidates::add);
@@ -54,7 +54,7 @@ final class StoredBackups {
                         : readable((Backup.Pieces) backup, losses));
     }
 
-    private Optional<Backup> pieces(TierKey key) throws IOException {
+    private Optional<Backup> pieces(TieredPartitionId key) throws IOException {
         String folder = bucket.names().backups(key);
         Optional<String> list =
                 pieceSizes.subMap(folder, true, folder + Character.MAX_VALUE, false).descendingKeySet().stream()
@@ -90,9 +90,9 @@ final class StoredBackups {
     }
 
     /** Writes the records of backups to their logs. */
-    void download(Map<TierKey, RestoredLog> logs) throws IOException {
-        Map<Integer, Map<TierKey, BackupIndex.Entry>> byNode = new TreeMap<>();
-        for (Map.Entry<TierKey, RestoredLog> log : logs.entrySet()) {
+    void download(Map<TieredPartitionId, RestoredLog> logs) throws IOException {
+        Map<Integer, Map<TieredPartitionId, BackupIndex.Entry>> byNode = new TreeMap<>();
+        for (Map.Entry<TieredPartitionId, RestoredLog> log : logs.entrySet()) {
             Backup backup = log.getValue().backup();
             if (backup instanceof Backup.Bundled bundled) {
                 byNode.computeIfAbsent(bundled.nodeId(), first -> new HashMap<>())
@@ -101,7 +101,7 @@ final class StoredBackups {
                 download((Backup.Pieces) backup, log.getValue());
             }
         }
-        for (Map.Entry<Integer, Map<TierKey, BackupIndex.Entry>> wanted : byNode.entrySet()) {
+        for (Map.Entry<Integer, Map<TieredPartitionId, BackupIndex.Entry>> wanted : byNode.entrySet()) {
             node(wanted.getKey())
                     .read(
                             wanted.getValue(),
@@ -113,7 +113,7 @@ final class StoredBackups {
     private void download(Backup.Pieces backup, RestoredLog log) throws IOException {
         for (Piece piece : backup.pieces()) {
             byte[] batches = bucket.read(key(backup, piece));
-            if (batches.length != piece.sizeBytes() || !ObjectSums.holds(piece.crc(), batches, batches.length)) {
+            if (batches.length != piece.sizeBytes() || !ObjectChecksums.holds(piece.crc(), batches, batches.length)) {
                 throw Bucket.corrupt(key(backup, piece), "checksum mismatch (the object was modified or is corrupt)");
             }
             log.append(piece.baseOffset(), batches);

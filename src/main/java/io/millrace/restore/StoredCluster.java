@@ -1,11 +1,11 @@
 package io.millrace.restore;
 
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.journal.MetadataCopy;
+import io.millrace.cluster.TieredPartitionId;
+import io.millrace.cluster.journal.MetadataBackupCodec;
 import io.millrace.common.Clock;
 import io.millrace.config.RemoteStoreConfig;
-import io.millrace.restore.Restore.ReplicaPlan;
-import io.millrace.storage.directory.NewDirectories;
+import io.millrace.restore.RestorePlan.ReplicaPlan;
+import io.millrace.storage.directory.RestoreDirectories;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore;
 import io.millrace.tiering.Tiering;
@@ -52,7 +52,7 @@ public final class StoredCluster implements AutoCloseable {
      * @param clusterId may be empty if the bucket holds only one cluster
      * @throws IOException with a user-facing message
      */
-    public Restore plan(String clusterId, int nodeId) throws IOException {
+    public RestorePlan plan(String clusterId, int nodeId) throws IOException {
         String id = clusterId.isEmpty() ? onlyOne() : clusterId;
         RestorePlanner planner = new RestorePlanner(bucket(id));
         planner.requireSilence();
@@ -90,21 +90,21 @@ public final class StoredCluster implements AutoCloseable {
      * @param allowDefects whether to keep logs that fail verification
      * @return a line for each such log
      */
-    public List<String> carryOut(Restore restore, List<Path> logDirs, boolean allowDefects) throws IOException {
-        NewDirectories directories = new NewDirectories(logDirs);
+    public List<String> carryOut(RestorePlan restorePlan, List<Path> logDirs, boolean allowDefects) throws IOException {
+        RestoreDirectories directories = new RestoreDirectories(logDirs);
         directories.requireEmpty();
         directories.begin();
-        Map<TierKey, RestoredLog> logs = new HashMap<>();
-        for (ReplicaPlan plan : restore.logs()) {
+        Map<TieredPartitionId, RestoredLog> logs = new HashMap<>();
+        for (ReplicaPlan plan : restorePlan.logs()) {
             Path directory = directories.add(plan.partition(), plan.topicId());
             plan.backup().ifPresent(backup -> logs.put(key(plan), new RestoredLog(directory, backup)));
         }
         backups.orElseThrow().download(logs);
         List<String> defects = new ArrayList<>();
-        for (ReplicaPlan plan : restore.logs()) {
+        for (ReplicaPlan plan : restorePlan.logs()) {
             RestoredLog log = logs.get(key(plan));
             if (log != null) {
-                log.finish(CorrectedLog.of(plan, restore))
+                log.finish(CorrectedLog.of(plan, restorePlan))
                         .ifPresent(defect -> defects.add(plan.partition() + " failed verification: " + defect + "."));
             }
         }
@@ -113,13 +113,13 @@ public final class StoredCluster implements AutoCloseable {
                     defects.get(0) + " The restore is incomplete. To keep the logs that failed verification ("
                             + defects.size() + " in total), run it again with --allow-missing.");
         }
-        MetadataCopy.begin(logDirs.get(0), restore.state());
-        directories.finish(restore.state().image().clusterId(), restore.nodeId());
+        MetadataBackupCodec.begin(logDirs.get(0), restorePlan.state());
+        directories.finish(restorePlan.state().image().clusterId(), restorePlan.nodeId());
         return defects;
     }
 
-    private static TierKey key(ReplicaPlan plan) {
-        return new TierKey(plan.topicId(), plan.partition().partition());
+    private static TieredPartitionId key(ReplicaPlan plan) {
+        return new TieredPartitionId(plan.topicId(), plan.partition().partition());
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.millrace.restore;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.record.RecordBatch;
 import io.millrace.store.Manifest;
+import io.millrace.store.ObjectChecksums;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.ObjectSums;
-import io.millrace.store.SegmentTail;
+import io.millrace.store.SegmentFooter;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.UnreadableObjectException;
 import io.millrace.store.s3.StoreFailure;
@@ -22,19 +22,20 @@ import java.util.Optional;
 final class StoredTier {
     private StoredTier() {}
 
-    /** Returns the {@link TierMark} for the newest manifest. */
-    static TierMark of(Bucket bucket, String folder, String list, Optional<TierMark> known) throws IOException {
+    /** Returns the {@link RemoteLogRange} for the newest manifest. */
+    static RemoteLogRange of(Bucket bucket, String folder, String list, Optional<RemoteLogRange> known)
+            throws IOException {
         if (known.filter(mark -> ObjectNames.manifest(mark).equals(list)).isPresent()) {
             return known.get();
         }
         try {
             Manifest manifest = Manifest.of(bucket.read(folder + list));
             List<StoredSegment> segments = manifest.segments();
-            long knownStart = known.map(TierMark::startOffset).orElse(0L);
-            long knownEnd = known.map(TierMark::endOffset).orElse(0L);
+            long knownStart = known.map(RemoteLogRange::startOffset).orElse(0L);
+            long knownEnd = known.map(RemoteLogRange::endOffset).orElse(0L);
             if (segments.isEmpty()) {
                 long end = Math.max(knownStart, knownEnd);
-                return mark(list, end, end, known.map(TierMark::lastEpoch).orElse(-1), manifest);
+                return mark(list, end, end, known.map(RemoteLogRange::lastEpoch).orElse(-1), manifest);
             }
             StoredSegment last = segments.get(segments.size() - 1);
             int lastEpoch = known.isPresent() && knownEnd == last.endOffset()
@@ -47,7 +48,7 @@ final class StoredTier {
         }
     }
 
-    private static TierMark mark(String list, long start, long end, int lastEpoch, Manifest manifest) {
+    private static RemoteLogRange mark(String list, long start, long end, int lastEpoch, Manifest manifest) {
         return ObjectNames.mark(
                 list,
                 start,
@@ -73,10 +74,10 @@ final class StoredTier {
     /** Leader epoch of the last record in an object. */
     private static int lastEpoch(Bucket bucket, String key, StoredSegment segment)
             throws IOException, UnreadableObjectException {
-        SegmentTail tail = SegmentTail.of(segment, bucket.read(key, segment.recordBytes(), segment.tailBytes()));
-        SegmentTail.Chunk chunk = tail.chunks().get(tail.chunks().size() - 1);
+        SegmentFooter tail = SegmentFooter.of(segment, bucket.read(key, segment.recordBytes(), segment.tailBytes()));
+        SegmentFooter.Chunk chunk = tail.chunks().get(tail.chunks().size() - 1);
         ByteBuffer bytes = ByteBuffer.wrap(bucket.read(key, chunk.position(), chunk.sizeBytes()));
-        if (!ObjectSums.holds(chunk.crc(), bytes.array(), bytes.limit())) {
+        if (!ObjectChecksums.holds(chunk.crc(), bytes.array(), bytes.limit())) {
             return segment.term(); // An upper bound. Readers will report the corruption.
         }
         RecordBatch batch = new RecordBatch();

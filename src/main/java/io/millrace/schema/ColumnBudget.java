@@ -14,9 +14,9 @@ public final class ColumnBudget {
     private int count;
 
     /** Counts one more column. */
-    public void take() throws MisfitException {
+    public void take() throws SchemaMismatchException {
         if (++count > MAX_COLUMNS) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "the schema has more than " + MAX_COLUMNS + " columns, which is the maximum for a table");
         }
     }

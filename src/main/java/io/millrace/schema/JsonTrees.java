@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.millrace.common.text.JsonWords;
+import io.millrace.common.text.JsonErrorMessages;
 
 /** Parses user-supplied JSON into trees. Numbers keep their full precision, and the depth is limited. Stateless. */
 public final class JsonTrees {
@@ -38,21 +38,21 @@ public final class JsonTrees {
     private JsonTrees() {}
 
     /** Parses a single JSON value. Error messages include the line and column. */
-    public static JsonNode parse(String text) throws MisfitException {
+    public static JsonNode parse(String text) throws SchemaMismatchException {
         return parse(text, MAPPER);
     }
 
     /** Parses the text of a schema, which may contain Java-style comments. */
-    public static JsonNode parseSchema(String text) throws MisfitException {
+    public static JsonNode parseSchema(String text) throws SchemaMismatchException {
         return parse(text, FOR_SCHEMAS);
     }
 
-    private static JsonNode parse(String text, JsonMapper mapper) throws MisfitException {
+    private static JsonNode parse(String text, JsonMapper mapper) throws SchemaMismatchException {
         String json = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
         try {
             JsonNode tree = mapper.readTree(json);
             if (tree.isMissingNode()) {
-                throw new MisfitException("expected JSON, but the input is empty");
+                throw new SchemaMismatchException("expected JSON, but the input is empty");
             }
             return tree;
         } catch (JsonProcessingException invalid) {
@@ -60,7 +60,8 @@ public final class JsonTrees {
                     ? ""
                     : "line " + invalid.getLocation().getLineNr() + ", column "
                             + invalid.getLocation().getColumnNr() + ": ";
-            throw new MisfitException("invalid JSON, " + where + JsonWords.plain(invalid.getOriginalMessage()));
+            throw new SchemaMismatchException(
+                    "invalid JSON, " + where + JsonErrorMessages.plain(invalid.getOriginalMessage()));
         }
     }
 

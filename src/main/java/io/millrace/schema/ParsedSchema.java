@@ -49,7 +49,7 @@ public interface ParsedSchema {
      * Returns the format that converts payloads like this one to table rows. Throws if the payload's type cannot be
      * determined.
      */
-    RowFormat rows(FramedPayload payload) throws MisfitException;
+    RowFormat rows(FramedPayload payload) throws SchemaMismatchException;
 
     /**
      * Encodes a JSON value to the bytes that follow the schema ID ({@link WireFormat#withId}). An error says what does

@@ -21,33 +21,33 @@ public final class ReferencedSchemas {
     }
 
     /** Returns the referenced schemas by reference name, each after its own dependencies. */
-    public static Map<String, SchemaText> of(SchemaText schema, ReferenceLookup lookup) throws MisfitException {
+    public static Map<String, SchemaText> of(SchemaText schema, ReferenceLookup lookup) throws SchemaMismatchException {
         ReferencedSchemas all = new ReferencedSchemas(lookup);
         all.collect(schema);
         return all.found;
     }
 
-    private void collect(SchemaText schema) throws MisfitException {
+    private void collect(SchemaText schema) throws SchemaMismatchException {
         for (SchemaReference reference : schema.references()) {
             if (path.stream().anyMatch(open -> isSame(open, reference))) {
-                throw new MisfitException("circular reference: " + where(reference) + " references itself through "
-                        + path.size() + (path.size() == 1 ? " schema" : " schemas"));
+                throw new SchemaMismatchException("circular reference: " + where(reference)
+                        + " references itself through " + path.size() + (path.size() == 1 ? " schema" : " schemas"));
             }
             if (found.containsKey(reference.name())) {
                 continue;
             }
             SchemaText text = lookup.find(reference)
-                    .orElseThrow(() -> new MisfitException(
+                    .orElseThrow(() -> new SchemaMismatchException(
                             where(reference) + " not found for reference " + reference.name() + ". Register it first"));
             if (text.type() != schema.type()) {
-                throw new MisfitException(where(reference) + " is " + text.type()
+                throw new SchemaMismatchException(where(reference) + " is " + text.type()
                         + ", but a schema can only reference schemas of the same type");
             }
             path.addLast(reference);
             chars += text.text().length();
             if (path.size() > MAX_DEPTH || found.size() >= MAX_SCHEMAS || chars > MAX_CHARS) {
-                throw new MisfitException("the references exceed the limit of " + MAX_SCHEMAS + " schemas, " + MAX_CHARS
-                        + " characters or " + MAX_DEPTH + " levels of nesting");
+                throw new SchemaMismatchException("the references exceed the limit of " + MAX_SCHEMAS + " schemas, "
+                        + MAX_CHARS + " characters or " + MAX_DEPTH + " levels of nesting");
             }
             collect(text);
             path.removeLast();

@@ -3,7 +3,7 @@ package io.millrace.schema;
 /** Converts records of one type to columns. Equal instances behave identically. Thread-safe. */
 public interface RowFormat {
     /** Returns the shape of the records, in bounded time. Throws if it cannot be represented as a table. */
-    Shape shape() throws MisfitException;
+    Shape shape() throws SchemaMismatchException;
 
     /**
      * Writes one record to the cell. Throws if the bytes do not match the schema, in which case some cells may already
@@ -11,5 +11,5 @@ public interface RowFormat {
      *
      * @param cell the cell for the {@link #shape}
      */
-    void read(FramedPayload payload, Cell cell) throws MisfitException;
+    void read(FramedPayload payload, Cell cell) throws SchemaMismatchException;
 }

@@ -5,20 +5,20 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.controller.AccessDecisions;
+import io.millrace.cluster.controller.AclDecisions;
 import io.millrace.cluster.controller.RoleDecisions;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.security.access.AccessControl;
-import io.millrace.security.access.AccessRule;
-import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.RoleMember;
 import io.millrace.security.access.Roles;
-import io.millrace.security.access.Verdict;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -31,9 +31,9 @@ import java.util.function.Predicate;
 public final class AccessService {
     private final MetadataCommands metadata;
     private final ClusterView cluster;
-    private final AccessControl control;
+    private final AclAuthorizer control;
 
-    public AccessService(MetadataCommands metadata, ClusterView cluster, AccessControl control) {
+    public AccessService(MetadataCommands metadata, ClusterView cluster, AclAuthorizer control) {
         this.metadata = metadata;
         this.cluster = cluster;
         this.control = control;
@@ -44,12 +44,12 @@ public final class AccessService {
         return control.isOn();
     }
 
-    public List<AccessRule> rules() {
+    public List<AclEntry> rules() {
         return index().all();
     }
 
     /** Returns the ACLs, indexed for authorization. */
-    public AccessRules index() {
+    public AclSet index() {
         return cluster.image().security().rules();
     }
 
@@ -58,52 +58,54 @@ public final class AccessService {
     }
 
     /** Adds ACLs, including those that grant a role, and returns how many are new. */
-    public Future<Outcome<Integer>> add(List<AccessRule> rules) {
+    public Future<Outcome<Integer>> add(List<AclEntry> rules) {
         Map<String, List<String>> given = rules.stream()
                 .flatMap(rule -> RoleMember.of(rule).stream())
                 .collect(groupingBy(RoleMember::role, mapping(RoleMember::member, toList())));
         return given.entrySet().stream()
                 .flatMap(role -> complaint(role.getKey(), role.getValue()).stream())
                 .findFirst()
-                .<Future<Outcome<Integer>>>map(refusal -> Future.succeededFuture(new Outcome.Refused<>(refusal)))
-                .orElseGet(() -> metadata.submit(state -> AccessDecisions.add(state, rules)));
+                .<Future<Outcome<Integer>>>map(
+                        operationError -> Future.succeededFuture(new Outcome.Refused<>(operationError)))
+                .orElseGet(() -> metadata.submit(state -> AclDecisions.add(state, rules)));
     }
 
     /** Adds and removes members of a role, and returns the resulting members. */
     public Future<Outcome<Set<String>>> alterRole(String role, List<String> gets, List<String> loses) {
         return complaint(role, gets)
-                .<Future<Outcome<Set<String>>>>map(refusal -> Future.succeededFuture(new Outcome.Refused<>(refusal)))
+                .<Future<Outcome<Set<String>>>>map(
+                        operationError -> Future.succeededFuture(new Outcome.Refused<>(operationError)))
                 .orElseGet(() -> metadata.submit(state -> RoleDecisions.alter(state, role, gets, loses)));
     }
 
     /** Returns the reason why the members cannot be added to the role, if any. */
-    private Optional<Refusal> complaint(String role, List<String> gets) {
+    private Optional<OperationError> complaint(String role, List<String> gets) {
         Set<String> members = new HashSet<>(roles().of(role));
         members.addAll(gets);
         return members.size() > Roles.MAX_MEMBERS
-                ? Optional.of(new Refusal(
-                        Refusal.Reason.INVALID_REQUEST,
+                ? Optional.of(new OperationError(
+                        OperationError.Reason.INVALID_REQUEST,
                         "A role can have at most " + Roles.MAX_MEMBERS + " members, but " + role + " would have "
                                 + members.size() + ". Assign the role to a group instead."))
                 : Optional.empty();
     }
 
     /** Removes all members and ACLs of a role, and returns the removed ACLs. */
-    public Future<Outcome<List<AccessRule>>> deleteRole(String role) {
+    public Future<Outcome<List<AclEntry>>> deleteRole(String role) {
         String principal = Roles.principal(role);
-        Predicate<AccessRule> forRole = rule -> rule.principal().equals(principal);
-        Predicate<AccessRule> givesRole = rule ->
+        Predicate<AclEntry> forRole = rule -> rule.principal().equals(principal);
+        Predicate<AclEntry> givesRole = rule ->
                 RoleMember.of(rule).filter(member -> member.role().equals(role)).isPresent();
         return remove(List.of(forRole, givesRole)).map(outcome -> outcome.map(taken -> taken.get(0)));
     }
 
     /** Removes the ACLs and role grants that match the filters, and returns the matches of each filter. */
-    public Future<Outcome<List<List<AccessRule>>>> remove(List<Predicate<AccessRule>> filters) {
-        return metadata.submit(state -> AccessDecisions.remove(state, filters));
+    public Future<Outcome<List<List<AclEntry>>>> remove(List<Predicate<AclEntry>> filters) {
+        return metadata.submit(state -> AclDecisions.remove(state, filters));
     }
 
     /** Explains the authorization decision for a caller; empty if authorization is disabled. */
-    public Optional<Verdict> explain(Caller caller, Operation operation, ResourceKind kind, String name) {
+    public Optional<AuthorizationDecision> explain(Caller caller, Operation operation, ResourceKind kind, String name) {
         return control.explain(caller, operation, kind, name);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.share;
 
 import io.millrace.common.AbortedTransaction;
-import io.millrace.coordinator.share.ShareClaim.Batch;
+import io.millrace.coordinator.share.AcquireRequest.Batch;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordSlice;
 import java.io.IOException;

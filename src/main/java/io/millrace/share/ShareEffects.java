@@ -1,13 +1,13 @@
 package io.millrace.share;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.Effect;
-import io.millrace.coordinator.group.command.ForgetShares;
-import io.millrace.coordinator.group.command.InitializeShares;
-import io.millrace.coordinator.group.command.SharesForgotten;
-import io.millrace.coordinator.group.command.SharesInitialized;
+import io.millrace.coordinator.group.command.DeleteShareState;
+import io.millrace.coordinator.group.command.InitializeShareState;
+import io.millrace.coordinator.group.command.ShareStateDeleted;
+import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.runtime.Effects;
 import io.millrace.coordinator.runtime.ServingShard;
@@ -41,16 +41,16 @@ public final class ShareEffects implements Effects {
 
     @Override
     public void begin(Effect effect, ServingShard shard) {
-        if (effect instanceof InitializeShares initialize) {
+        if (effect instanceof InitializeShareState initialize) {
             initialize(initialize)
-                    .onSuccess(refusal ->
-                            shard.submit(new SharesInitialized(initialize.groupId(), initialize.topics(), refusal)));
-        } else if (effect instanceof ForgetShares forget) {
+                    .onSuccess(refusal -> shard.submit(
+                            new ShareStateInitialized(initialize.groupId(), initialize.topics(), refusal)));
+        } else if (effect instanceof DeleteShareState forget) {
             each(keys(forget.groupId(), forget.topics()), ShareCommand.Delete::new)
                     .map(ShareEffects::firstRefusal)
                     .onSuccess(refusal -> {
                         if (forget.answered()) {
-                            shard.submit(new SharesForgotten(forget.groupId(), forget.topics(), refusal));
+                            shard.submit(new ShareStateDeleted(forget.groupId(), forget.topics(), refusal));
                         }
                     });
         } else {
@@ -61,11 +61,11 @@ public final class ShareEffects implements Effects {
     /**
      * If the heap limit rejects some states, the others are deleted again, because the group would never learn of them.
      */
-    private Future<Optional<Refusal>> initialize(InitializeShares initialize) {
+    private Future<Optional<OperationError>> initialize(InitializeShareState initialize) {
         List<ShareKey> keys = keys(initialize.groupId(), initialize.topics());
         return each(keys, key -> new ShareCommand.Initialize(key, 0, ShareState.UNSET))
                 .compose(outcomes -> {
-                    Optional<Refusal> refusal = firstRefusal(outcomes);
+                    Optional<OperationError> refusal = firstRefusal(outcomes);
                     if (refusal.filter(why -> why.reason() == Reason.POLICY_VIOLATION)
                             .isEmpty()) {
                         return Future.succeededFuture(refusal);
@@ -93,7 +93,7 @@ public final class ShareEffects implements Effects {
         return Future.join(sent).map(done -> sent.stream().map(Future::result).toList());
     }
 
-    private static Optional<Refusal> firstRefusal(List<Outcome<ShareState>> outcomes) {
+    private static Optional<OperationError> firstRefusal(List<Outcome<ShareState>> outcomes) {
         return outcomes.stream()
                 .filter(Outcome.Refused.class::isInstance)
                 .findFirst()

@@ -2,12 +2,12 @@ package io.millrace.share;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.ChangeShares;
+import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.share.ShareCommand;
@@ -117,14 +117,14 @@ public final class ShareOffsets {
      *
      * @return the result for each partition, in the same order; the whole request is rejected if the group has members
      */
-    public Future<Outcome<Map<TopicPartition, Optional<Refusal>>>> alter(
+    public Future<Outcome<Map<TopicPartition, Optional<OperationError>>>> alter(
             String groupId, Map<TopicPartition, Long> offsets) {
-        return groups.submit(groupId, new ChangeShares(groupId, List.of(), List.of()))
+        return groups.submit(groupId, new AlterSharedTopics(groupId, List.of(), List.of()))
                 .compose(admitted -> {
-                    if (admitted instanceof Outcome.Refused<ChangeShares.Reply> refused) {
+                    if (admitted instanceof Outcome.Refused<AlterSharedTopics.Reply> refused) {
                         return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
                     }
-                    Map<TopicPartition, Optional<Refusal>> answers = new LinkedHashMap<>();
+                    Map<TopicPartition, Optional<OperationError>> answers = new LinkedHashMap<>();
                     List<SharedTopic> moved = new ArrayList<>();
                     List<Future<?>> all = new ArrayList<>();
                     offsets.forEach((partition, offset) -> {
@@ -145,23 +145,23 @@ public final class ShareOffsets {
                         }
                     });
                     return Future.join(all)
-                            .compose(done -> groups.submit(groupId, new ChangeShares(groupId, moved, List.of())))
+                            .compose(done -> groups.submit(groupId, new AlterSharedTopics(groupId, moved, List.of())))
                             .map(kept -> kept.map(reply -> answers));
                 });
     }
 
-    private Optional<Refusal> unknown(TopicPartition partition) {
+    private Optional<OperationError> unknown(TopicPartition partition) {
         boolean there = cluster.image()
                 .topic(partition.topic())
                 .filter(topic -> topic.partition(partition.partition()).isPresent())
                 .isPresent();
         return there
                 ? Optional.empty()
-                : Optional.of(
-                        new Refusal(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));
+                : Optional.of(new OperationError(
+                        Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));
     }
 
-    private Future<Optional<Refusal>> move(ShareKey key, long offset) {
+    private Future<Optional<OperationError>> move(ShareKey key, long offset) {
         return states.send(new ShareCommand.Read(key, ShareCommand.ANY_EPOCH))
                 .compose(known -> {
                     int next = known instanceof Outcome.Done<ShareState> done
@@ -172,32 +172,32 @@ public final class ShareOffsets {
                 .map(ShareOffsets::refusalOf);
     }
 
-    private static Optional<Refusal> refusalOf(Outcome<?> outcome) {
+    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
     }
 
     /** Deletes an empty group's offsets for the given topics. */
-    public Future<Outcome<Map<String, Optional<Refusal>>>> delete(String groupId, List<String> topics) {
+    public Future<Outcome<Map<String, Optional<OperationError>>>> delete(String groupId, List<String> topics) {
         return groups.submit(groupId, new ShareGroupDescribe(groupId))
                 .compose(there -> there instanceof Outcome.Refused<ShareGroupDescribe.Reply> refused
-                        ? Future.succeededFuture(new Outcome.Refused<ChangeShares.Reply>(refused.refusal()))
-                        : groups.submit(groupId, new ChangeShares(groupId, List.of(), List.of())))
+                        ? Future.succeededFuture(new Outcome.Refused<AlterSharedTopics.Reply>(refused.refusal()))
+                        : groups.submit(groupId, new AlterSharedTopics(groupId, List.of(), List.of())))
                 .compose(admitted -> {
-                    if (admitted instanceof Outcome.Refused<ChangeShares.Reply> refused) {
+                    if (admitted instanceof Outcome.Refused<AlterSharedTopics.Reply> refused) {
                         return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
                     }
                     return forget(
                             groupId,
                             topics,
-                            ((Outcome.Done<ChangeShares.Reply>) admitted)
+                            ((Outcome.Done<AlterSharedTopics.Reply>) admitted)
                                     .value()
                                     .initialized());
                 });
     }
 
-    private Future<Outcome<Map<String, Optional<Refusal>>>> forget(
+    private Future<Outcome<Map<String, Optional<OperationError>>>> forget(
             String groupId, List<String> topics, List<SharedTopic> initialized) {
-        Map<String, Optional<Refusal>> answers = new LinkedHashMap<>();
+        Map<String, Optional<OperationError>> answers = new LinkedHashMap<>();
         List<TopicId> removed = new ArrayList<>();
         List<Future<?>> all = new ArrayList<>();
         for (String name : topics) {
@@ -210,21 +210,21 @@ public final class ShareOffsets {
                     name,
                     known.isPresent()
                             ? Optional.empty()
-                            : Optional.of(new Refusal(
+                            : Optional.of(new OperationError(
                                     Reason.UNKNOWN_TOPIC_OR_PARTITION, "There is no offset information to delete.")));
             known.ifPresent(topic -> {
                 removed.add(topic.topicId());
                 topic.partitions()
                         .forEach(partition -> all.add(states.send(
                                         new ShareCommand.Delete(new ShareKey(groupId, topic.topicId(), partition)))
-                                .onSuccess(outcome -> refusalOf(outcome).ifPresent(refusal -> {
-                                    answers.put(name, Optional.of(refusal));
+                                .onSuccess(outcome -> refusalOf(outcome).ifPresent(operationError -> {
+                                    answers.put(name, Optional.of(operationError));
                                     removed.remove(topic.topicId());
                                 }))));
             });
         }
         return Future.join(all)
-                .compose(done -> groups.submit(groupId, new ChangeShares(groupId, List.of(), removed)))
+                .compose(done -> groups.submit(groupId, new AlterSharedTopics(groupId, List.of(), removed)))
                 .map(kept -> kept.map(reply -> answers));
     }
 }

@@ -2,9 +2,9 @@ package io.millrace.share;
 
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The share-partitions of one group that this broker leads, each tied to one leader epoch. Owned by the group's {@link
- * ShareHost}.
+ * HostedShareGroup}.
  */
 final class SharePartitions {
     private static final Logger log = LoggerFactory.getLogger(SharePartitions.class);
@@ -26,21 +26,21 @@ final class SharePartitions {
     private static final long LOAD_PATIENCE_MS = 5_000;
     private static final long LOOK_FOR_LOAD_MS = 20;
 
-    private final ShareHost host;
+    private final HostedShareGroup host;
     private final ShareServices services;
-    private final Map<SharePlace, Slot> slots = new HashMap<>();
+    private final Map<SharePartitionId, Slot> slots = new HashMap<>();
 
     /** A partition that is being loaded, or is served. */
     private static final class Slot {
         private final int leaderEpoch;
-        private @Nullable HostedShare share;
+        private @Nullable HostedSharePartition share;
 
         private Slot(int leaderEpoch) {
             this.leaderEpoch = leaderEpoch;
         }
     }
 
-    SharePartitions(ShareHost host) {
+    SharePartitions(HostedShareGroup host) {
         this.host = host;
         this.services = host.services();
     }
@@ -50,13 +50,13 @@ final class SharePartitions {
         return slots.size();
     }
 
-    boolean contains(SharePlace place) {
+    boolean contains(SharePartitionId place) {
         return slots.containsKey(place);
     }
 
     /** Returns the partitions whose state is loaded. */
-    List<HostedShare> served() {
-        List<HostedShare> served = new ArrayList<>(slots.size());
+    List<HostedSharePartition> served() {
+        List<HostedSharePartition> served = new ArrayList<>(slots.size());
         for (Slot slot : slots.values()) {
             if (slot.share != null) {
                 served.add(slot.share);
@@ -69,10 +69,10 @@ final class SharePartitions {
      * Returns the partition if this broker leads it and has loaded its state. The result is empty during the load,
      * after which waiting fetches are retried.
      */
-    Outcome<Optional<HostedShare>> find(SharePlace place) {
+    Outcome<Optional<HostedSharePartition>> find(SharePartitionId place) {
         Optional<TopicRegistration> topic = services.cluster().image().topic(place.topicId());
         if (topic.isEmpty()) {
-            drop(place, new Refusal(Reason.UNKNOWN_TOPIC_ID, "The topic was deleted."));
+            drop(place, new OperationError(Reason.UNKNOWN_TOPIC_ID, "The topic was deleted."));
             return new Outcome.Refused<>(place.unknown());
         }
         if (place.partition() < 0
@@ -85,7 +85,7 @@ final class SharePartitions {
         if (registration.leader() != services.nodeId()) {
             drop(
                     place,
-                    new Refusal(
+                    new OperationError(
                             Reason.NOT_LEADER,
                             "This broker is not the leader of " + topic.get().name() + "-" + place.partition() + "."));
             return Outcome.refused(
@@ -96,7 +96,7 @@ final class SharePartitions {
         if (slot == null || slot.leaderEpoch != registration.leaderEpoch()) {
             drop(
                     place,
-                    new Refusal(
+                    new OperationError(
                             Reason.NOT_LEADER, "The leader epoch of the partition has changed. Retry the request."));
             slot = load(place, topic.get().name(), registration);
         }
@@ -104,16 +104,16 @@ final class SharePartitions {
     }
 
     /** Like {@link #find}, but waits for the load. Returns an error on timeout. */
-    Future<Outcome<HostedShare>> loaded(SharePlace place) {
+    Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place) {
         return loaded(place, services.clock().monotonicMs() + LOAD_PATIENCE_MS);
     }
 
-    private Future<Outcome<HostedShare>> loaded(SharePlace place, long deadlineMs) {
-        Outcome<Optional<HostedShare>> found = find(place);
-        if (found instanceof Outcome.Refused<Optional<HostedShare>> refused) {
+    private Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place, long deadlineMs) {
+        Outcome<Optional<HostedSharePartition>> found = find(place);
+        if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
         }
-        Optional<HostedShare> share = ((Outcome.Done<Optional<HostedShare>>) found).value();
+        Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
         if (share.isPresent()) {
             return Future.succeededFuture(Outcome.done(share.get()));
         }
@@ -128,10 +128,10 @@ final class SharePartitions {
                 .compose(later -> loaded(place, deadlineMs));
     }
 
-    private Slot load(SharePlace place, String topic, PartitionRegistration registration) {
+    private Slot load(SharePartitionId place, String topic, PartitionRegistration registration) {
         Slot slot = new Slot(registration.leaderEpoch());
         slots.put(place, slot);
-        new ShareLoad(host, place, topic, registration, lost -> {
+        new SharePartitionLoader(host, place, topic, registration, lost -> {
                     log.warn(
                             "Reloading the state of {}-{} for share group {}: {}",
                             topic,
@@ -145,16 +145,16 @@ final class SharePartitions {
                 })
                 .load()
                 .onSuccess(loaded -> {
-                    if (loaded instanceof Outcome.Done<HostedShare> done) {
+                    if (loaded instanceof Outcome.Done<HostedSharePartition> done) {
                         slot.share = done.value();
                     } else {
-                        Refusal refusal = ((Outcome.Refused<HostedShare>) loaded).refusal();
+                        OperationError operationError = ((Outcome.Refused<HostedSharePartition>) loaded).refusal();
                         log.warn(
                                 "Failed to load {}-{} for share group {}: {}",
                                 topic,
                                 place.partition(),
                                 host.groupId(),
-                                refusal.message());
+                                operationError.message());
                         retryLater(place, slot);
                     }
                     host.wake();
@@ -172,21 +172,21 @@ final class SharePartitions {
     }
 
     /** Schedules another load. Until then the partition delivers no records. */
-    private void retryLater(SharePlace place, Slot slot) {
+    private void retryLater(SharePartitionId place, Slot slot) {
         services.vertx().setTimer(RETRY_LOAD_MS, due -> {
             slots.remove(place, slot);
             host.wake();
         });
     }
 
-    private void drop(SharePlace place, Refusal why) {
+    private void drop(SharePartitionId place, OperationError why) {
         Slot slot = slots.remove(place);
         if (slot != null && slot.share != null) {
             slot.share.abandon(why);
         }
     }
 
-    void stop(Refusal why) {
+    void stop(OperationError why) {
         List.copyOf(slots.keySet()).forEach(place -> drop(place, why));
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.share;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,4 +11,5 @@ import java.util.Optional;
  * @param lockMs the acquisition lock duration
  * @param acknowledged the acknowledgement error of each partition; empty if its acknowledgements were persisted
  */
-public record ShareReply(int lockMs, Map<SharePlace, Optional<Refusal>> acknowledged, List<SharedRecords> records) {}
+public record ShareReply(
+        int lockMs, Map<SharePartitionId, Optional<OperationError>> acknowledged, List<ShareFetchResult> records) {}

@@ -22,9 +22,9 @@ public record ShareRequest(
         String client,
         String connection,
         int sessionEpoch,
-        List<SharePlace> added,
-        List<SharePlace> forgotten,
-        Map<SharePlace, List<Acknowledgement>> acknowledgements) {
+        List<SharePartitionId> added,
+        List<SharePartitionId> forgotten,
+        Map<SharePartitionId, List<Acknowledgement>> acknowledgements) {
     /** The epoch that opens a session. */
     public static final int INITIAL = 0;
 

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * The entry point for share consumer requests to the partitions that this broker leads. Thread-safe: all work for a
  * group runs on one verticle.
  */
-public final class ShareService implements ShareVisits {
+public final class ShareService implements SessionlessShareService {
     private final Vertx vertx;
     private final ShareSettings settings;
     private final List<Owner> owners;
@@ -63,17 +63,17 @@ public final class ShareService implements ShareVisits {
     /**
      * Applies the consumer's acknowledgements and acquires new records. The caller must close the records in the reply.
      */
-    public Future<Outcome<ShareReply>> fetch(ShareRequest request, ShareWishes wishes) {
+    public Future<Outcome<ShareReply>> fetch(ShareRequest request, ShareFetchParams wishes) {
         return submit(request, wishes, true);
     }
 
     /** Applies the consumer's acknowledgements. */
     public Future<Outcome<ShareReply>> acknowledge(ShareRequest request) {
-        return submit(request, ShareWishes.NOTHING, false);
+        return submit(request, ShareFetchParams.NOTHING, false);
     }
 
     @Override
-    public Future<ShareReply> visit(ShareVisit visit, ShareWishes wishes) {
+    public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
         Promise<ShareReply> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(visit.groupId());
         owner.context()
@@ -82,7 +82,7 @@ public final class ShareService implements ShareVisits {
     }
 
     @Override
-    public Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
+    public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
         Promise<Outcome<Long>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(groupId);
         owner.context()
@@ -92,7 +92,7 @@ public final class ShareService implements ShareVisits {
     }
 
     @Override
-    public Future<Long> releaseAll(String groupId, SharePlace place) {
+    public Future<Long> releaseAll(String groupId, SharePartitionId place) {
         Promise<Long> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(groupId);
         owner.context().runOnContext(ignored -> reply.complete(owner.verticle().releaseAll(groupId, place)));
@@ -100,8 +100,8 @@ public final class ShareService implements ShareVisits {
     }
 
     @Override
-    public Future<List<ShareReport>> report(String groupId) {
-        Promise<List<ShareReport>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
+    public Future<List<SharePartitionStatus>> report(String groupId) {
+        Promise<List<SharePartitionStatus>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(groupId);
         owner.context().runOnContext(ignored -> reply.complete(owner.verticle().report(groupId)));
         return reply.future();
@@ -113,7 +113,7 @@ public final class ShareService implements ShareVisits {
         owner.context().runOnContext(ignored -> owner.verticle().close(groupId, memberId));
     }
 
-    private Future<Outcome<ShareReply>> submit(ShareRequest request, ShareWishes wishes, boolean mayOpen) {
+    private Future<Outcome<ShareReply>> submit(ShareRequest request, ShareFetchParams wishes, boolean mayOpen) {
         Promise<Outcome<ShareReply>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(request.groupId());
         owner.context()

@@ -8,10 +8,10 @@ import java.util.Set;
 
 /**
  * A share session: the partitions that a consumer fetches from this broker, so that requests can be incremental. Owned
- * by the group's {@link ShareHost}.
+ * by the group's {@link HostedShareGroup}.
  */
 final class ShareSession {
-    private final Set<SharePlace> places = new LinkedHashSet<>();
+    private final Set<SharePartitionId> places = new LinkedHashSet<>();
     private final String connection;
     private int nextEpoch = 1;
 
@@ -40,8 +40,8 @@ final class ShareSession {
     }
 
     /** Returns the partitions, rotated on each request so that a busy partition cannot starve the others. */
-    List<SharePlace> inTurn() {
-        List<SharePlace> order = new ArrayList<>(places);
+    List<SharePartitionId> inTurn() {
+        List<SharePartitionId> order = new ArrayList<>(places);
         if (!order.isEmpty()) {
             Collections.rotate(order, -(nextEpoch % order.size()));
         }
@@ -52,7 +52,7 @@ final class ShareSession {
         return places.size();
     }
 
-    boolean contains(SharePlace place) {
+    boolean contains(SharePartitionId place) {
         return places.contains(place);
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.share;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,7 +21,7 @@ final class ShareVerticle extends VerticleBase {
     private final ShareServices services;
     private final AtomicInteger sessions;
     private final int maxSessions;
-    private final Map<String, ShareHost> hosts = new HashMap<>();
+    private final Map<String, HostedShareGroup> hosts = new HashMap<>();
     private final Promise<Context> started = Promise.promise();
 
     ShareVerticle(ShareServices services, AtomicInteger sessions, int maxSessions) {
@@ -38,7 +38,8 @@ final class ShareVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        Refusal stopping = new Refusal(Reason.SHUTTING_DOWN, "This broker is shutting down. Retry on the new leader.");
+        OperationError stopping =
+                new OperationError(Reason.SHUTTING_DOWN, "This broker is shutting down. Retry on the new leader.");
         hosts.values().forEach(host -> host.stop(stopping));
         hosts.clear();
         return Future.succeededFuture();
@@ -50,22 +51,22 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /** Handles a request. Must be called on this verticle's context. */
-    Future<Outcome<ShareReply>> handle(ShareRequest request, ShareWishes wishes, boolean mayOpen) {
-        ShareHost host = host(request.groupId());
-        Optional<Refusal> refusal = admit(host, request, mayOpen);
+    Future<Outcome<ShareReply>> handle(ShareRequest request, ShareFetchParams wishes, boolean mayOpen) {
+        HostedShareGroup host = host(request.groupId());
+        Optional<OperationError> refusal = admit(host, request, mayOpen);
         if (refusal.isPresent()) {
             forgetIfIdle(host);
             return refuse(refusal.get(), wishes);
         }
         boolean last = request.sessionEpoch() == ShareRequest.FINAL;
-        List<SharePlace> places = last || !mayOpen
+        List<SharePartitionId> places = last || !mayOpen
                 ? List.of()
                 : host.session(request.memberId()).map(ShareSession::inTurn).orElse(List.of());
-        ReadRight right = ReadRight.of(request.caller(), services.access(), services.cluster());
-        Future<Map<SharePlace, Optional<Refusal>>> acknowledged =
+        ShareReadAuthorizer right = ShareReadAuthorizer.of(request.caller(), services.access(), services.cluster());
+        Future<Map<SharePartitionId, Optional<OperationError>>> acknowledged =
                 host.acknowledge(request.memberId(), right, request.acknowledgements());
-        Future<List<SharedRecords>> fetched =
-                new ShareFetching(host, request.memberId(), right, places, wishes).begin();
+        Future<List<ShareFetchResult>> fetched =
+                new DelayedShareFetch(host, request.memberId(), right, places, wishes).begin();
         host.account();
         return acknowledged.compose(answers -> fetched.map(records -> {
             host.account();
@@ -77,54 +78,54 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /** Applies the acknowledgements of a sessionless request and acquires records from the partitions that it lists. */
-    Future<ShareReply> visit(ShareVisit visit, ShareWishes wishes) {
-        ShareHost host = host(visit.groupId());
+    Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+        HostedShareGroup host = host(visit.groupId());
         host.letters().remember(visit.memberId(), visit.client());
         host.linger();
-        ReadRight right = ReadRight.ASKED_BEFORE;
+        ShareReadAuthorizer right = ShareReadAuthorizer.ASKED_BEFORE;
         var acknowledged = host.acknowledge(visit.memberId(), right, visit.acknowledgements());
-        var fetched = new ShareFetching(host, visit.memberId(), right, visit.places(), wishes).begin();
+        var fetched = new DelayedShareFetch(host, visit.memberId(), right, visit.places(), wishes).begin();
         return acknowledged
                 .compose(answers ->
                         fetched.map(records -> new ShareReply(host.config().lockMs(), answers, records)))
                 .onComplete(done -> host.account());
     }
 
-    long releaseAll(String groupId, SharePlace place) {
-        ShareHost host = hosts.get(groupId);
+    long releaseAll(String groupId, SharePartitionId place) {
+        HostedShareGroup host = hosts.get(groupId);
         return host == null ? 0 : host.releaseAll(place);
     }
 
-    List<ShareReport> report(String groupId) {
-        ShareHost host = hosts.get(groupId);
+    List<SharePartitionStatus> report(String groupId) {
+        HostedShareGroup host = hosts.get(groupId);
         return host == null ? List.of() : host.report();
     }
 
     /** Makes completed records available to the group again. Returns the log start offset. */
-    Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
-        ShareHost host = host(groupId);
+    Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+        HostedShareGroup host = host(groupId);
         host.linger();
         return host.loaded(place)
-                .compose(found -> found instanceof Outcome.Done<HostedShare> done
+                .compose(found -> found instanceof Outcome.Done<HostedSharePartition> done
                         ? done.value().reopen(offsets, times)
                         : Future.succeededFuture(
-                                new Outcome.Refused<Long>(((Outcome.Refused<HostedShare>) found).refusal())))
+                                new Outcome.Refused<Long>(((Outcome.Refused<HostedSharePartition>) found).refusal())))
                 .onSuccess(done -> {
                     host.account();
                     host.wake();
                 });
     }
 
-    private ShareHost host(String groupId) {
-        return hosts.computeIfAbsent(groupId, id -> new ShareHost(id, services, this::forgetIfIdle));
+    private HostedShareGroup host(String groupId) {
+        return hosts.computeIfAbsent(groupId, id -> new HostedShareGroup(id, services, this::forgetIfIdle));
     }
 
     /**
      * Delays a session limit error by the fetch's maximum wait, because the client would otherwise retry immediately.
      */
-    private Future<Outcome<ShareReply>> refuse(Refusal refusal, ShareWishes wishes) {
-        Outcome<ShareReply> answer = new Outcome.Refused<>(refusal);
-        if (refusal.reason() != Reason.SHARE_SESSION_LIMIT_REACHED || wishes.maxWaitMs() <= 0) {
+    private Future<Outcome<ShareReply>> refuse(OperationError operationError, ShareFetchParams wishes) {
+        Outcome<ShareReply> answer = new Outcome.Refused<>(operationError);
+        if (operationError.reason() != Reason.SHARE_SESSION_LIMIT_REACHED || wishes.maxWaitMs() <= 0) {
             return Future.succeededFuture(answer);
         }
         Promise<Outcome<ShareReply>> later = Promise.promise();
@@ -132,7 +133,7 @@ final class ShareVerticle extends VerticleBase {
         return later.future();
     }
 
-    private Optional<Refusal> admit(ShareHost host, ShareRequest request, boolean mayOpen) {
+    private Optional<OperationError> admit(HostedShareGroup host, ShareRequest request, boolean mayOpen) {
         String who = "member " + request.memberId() + " of group " + request.groupId();
         if (request.sessionEpoch() == ShareRequest.INITIAL) {
             return mayOpen
@@ -147,7 +148,7 @@ final class ShareVerticle extends VerticleBase {
                     Reason.SHARE_SESSION_NOT_FOUND, "No share session found for " + who + ". Open a new session.");
         }
         if (request.sessionEpoch() != ShareRequest.FINAL) {
-            Optional<Refusal> full = host.admit(request);
+            Optional<OperationError> full = host.admit(request);
             if (full.isPresent()) {
                 return full;
             }
@@ -162,13 +163,13 @@ final class ShareVerticle extends VerticleBase {
         return Optional.empty();
     }
 
-    private Optional<Refusal> open(ShareHost host, ShareRequest request, String who) {
+    private Optional<OperationError> open(HostedShareGroup host, ShareRequest request, String who) {
         if (!request.acknowledgements().isEmpty()) {
             return refusal(
                     Reason.INVALID_REQUEST,
                     "A request that opens a share session cannot contain acknowledgements (" + who + ").");
         }
-        Optional<Refusal> full = host.admit(request);
+        Optional<OperationError> full = host.admit(request);
         if (full.isPresent()) {
             return full;
         }
@@ -187,13 +188,13 @@ final class ShareVerticle extends VerticleBase {
         return Optional.empty();
     }
 
-    private static Optional<Refusal> refusal(Reason reason, String message) {
-        return Optional.of(new Refusal(reason, message));
+    private static Optional<OperationError> refusal(Reason reason, String message) {
+        return Optional.of(new OperationError(reason, message));
     }
 
     /** Closes the session that the request opened, unless the member has opened a new one on another connection. */
     void left(ShareRequest beginning) {
-        ShareHost host = hosts.get(beginning.groupId());
+        HostedShareGroup host = hosts.get(beginning.groupId());
         boolean stillItsOwn = host != null
                 && host.session(beginning.memberId())
                         .filter(session -> session.connection().equals(beginning.connection()))
@@ -205,7 +206,7 @@ final class ShareVerticle extends VerticleBase {
 
     /** Closes the session of a member that has left. */
     void close(String groupId, String memberId) {
-        ShareHost host = hosts.get(groupId);
+        HostedShareGroup host = hosts.get(groupId);
         if (host != null) {
             if (host.close(memberId)) {
                 sessions.decrementAndGet();
@@ -215,9 +216,9 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /**
-     * Discards an idle group only after its state is persisted, because the next {@link ShareHost} reloads that state.
+     * Discards an idle group only after its state is persisted, because the next {@link HostedShareGroup} reloads that state.
      */
-    private void forgetIfIdle(ShareHost host) {
+    private void forgetIfIdle(HostedShareGroup host) {
         host.settled().onComplete(done -> {
             if (host.isIdle()) {
                 hosts.remove(host.groupId(), host);

@@ -1,6 +1,6 @@
 package io.millrace.storage;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 
 /** The result of an append to a log. Immutable. */
 public sealed interface AppendOutcome {
@@ -29,5 +29,5 @@ public sealed interface AppendOutcome {
     record Forgotten(long beforeOffset, long logStartOffset) implements AppendOutcome {}
 
     /** Nothing was appended. */
-    record Refused(Refusal refusal, long logStartOffset) implements AppendOutcome {}
+    record Refused(OperationError refusal, long logStartOffset) implements AppendOutcome {}
 }

@@ -5,7 +5,7 @@ import io.millrace.common.file.FileReplacement;
 import io.millrace.record.RecordBatch;
 import io.millrace.storage.file.CheckpointFile;
 import io.millrace.storage.file.FileOpener;
-import io.millrace.storage.file.ForcedContent;
+import io.millrace.storage.file.FsyncFailureGuard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class LeaderEpochCache {
     private final Path file;
     private volatile Entry[] entries;
     private volatile boolean forced = true;
-    private final ForcedContent content = new ForcedContent();
+    private final FsyncFailureGuard content = new FsyncFailureGuard();
 
     private LeaderEpochCache(Path file, Entry[] entries) {
         this.file = file;

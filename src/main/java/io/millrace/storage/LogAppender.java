@@ -1,8 +1,8 @@
 package io.millrace.storage;
 
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.Compression;
 import io.millrace.record.CorruptRecordException;
@@ -95,7 +95,7 @@ final class LogAppender {
             }
         } catch (CorruptRecordException corrupt) {
             return refuse(
-                    Refusal.Reason.CORRUPT_MESSAGE,
+                    OperationError.Reason.CORRUPT_MESSAGE,
                     "A batch for " + state.topicPartition() + " is corrupt: " + corrupt.getMessage());
         }
         long firstOffset = batch.wrap(bytes, bytes.position()).baseOffset();
@@ -105,7 +105,8 @@ final class LogAppender {
         }
         if (!RollPolicy.fits(state.segments().active(), nextOffset - 1)) {
             return refuse(
-                    Refusal.Reason.INVALID_RECORD, "The batches span more than 2^31 offsets. Send them separately.");
+                    OperationError.Reason.INVALID_RECORD,
+                    "The batches span more than 2^31 offsets. Send them separately.");
         }
         if (skipsOffsets) {
             state.gaps().expect();
@@ -128,11 +129,12 @@ final class LogAppender {
         maxTimestampMs = RecordBatch.NO_TIMESTAMP;
         skipsOffsets = false;
         if (!bytes.hasRemaining()) {
-            return refuse(Refusal.Reason.INVALID_RECORD, "Nothing to append: the data contains no complete batch.");
+            return refuse(
+                    OperationError.Reason.INVALID_RECORD, "Nothing to append: the data contains no complete batch.");
         }
         if (bytes.remaining() > state.config().segmentBytes()) {
             return refuse(
-                    Refusal.Reason.RECORD_LIST_TOO_LARGE,
+                    OperationError.Reason.RECORD_LIST_TOO_LARGE,
                     "An append of " + bytes.remaining() + " bytes to " + state.topicPartition()
                             + " exceeds segment.bytes=" + state.config().segmentBytes() + ".");
         }
@@ -155,7 +157,7 @@ final class LogAppender {
     private @Nullable AppendOutcome follow(int leaderEpoch) {
         if (batch.leaderEpoch() > leaderEpoch) {
             return refuse(
-                    Refusal.Reason.CORRUPT_MESSAGE,
+                    OperationError.Reason.CORRUPT_MESSAGE,
                     "A replicated batch at offset " + batch.baseOffset() + " has leader epoch " + batch.leaderEpoch()
                             + ", so it cannot come from the leader in epoch " + leaderEpoch + " of "
                             + state.topicPartition() + ".");
@@ -165,7 +167,7 @@ final class LogAppender {
             return null;
         }
         return refuse(
-                Refusal.Reason.OFFSET_OUT_OF_RANGE,
+                OperationError.Reason.OFFSET_OUT_OF_RANGE,
                 "A replicated batch at offset " + batch.baseOffset() + " is below the log end offset " + nextOffset
                         + " of " + state.topicPartition() + ".");
     }
@@ -241,11 +243,11 @@ final class LogAppender {
         active.note(written, position);
     }
 
-    private AppendOutcome refuse(Refusal.Reason reason, String message) {
-        return refuse(new Refusal(reason, message));
+    private AppendOutcome refuse(OperationError.Reason reason, String message) {
+        return refuse(new OperationError(reason, message));
     }
 
-    private AppendOutcome refuse(Refusal refusal) {
-        return new AppendOutcome.Refused(refusal, state.logStartOffset());
+    private AppendOutcome refuse(OperationError operationError) {
+        return new AppendOutcome.Refused(operationError, state.logStartOffset());
     }
 }

@@ -24,7 +24,7 @@ final class LogFlusher {
 
     private final LogState state;
     private final FlushHealth health = new FlushHealth();
-    private final SpaceAhead space;
+    private final PreallocationPolicy space;
     private LogPosition companionsAt;
     private long companionsAtNanos;
     /** Offset of the last snapshot taken by this flusher, which the next one replaces. */
@@ -34,7 +34,7 @@ final class LogFlusher {
 
     LogFlusher(LogState state) {
         this.state = state;
-        this.space = new SpaceAhead(state);
+        this.space = new PreallocationPolicy(state);
         this.companionsAt = state.logEnd();
         this.companionsAtNanos = state.environment().clock().nowNanos() - COMPANION_INTERVAL_NANOS;
     }
@@ -68,7 +68,7 @@ final class LogFlusher {
                 .toList();
     }
 
-    SpaceAhead space() {
+    PreallocationPolicy space() {
         return space;
     }
 

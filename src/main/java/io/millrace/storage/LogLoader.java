@@ -4,15 +4,15 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.TopicConfig;
 import io.millrace.storage.file.CheckpointFile;
-import io.millrace.storage.file.KnownGaps;
 import io.millrace.storage.file.LogFiles;
+import io.millrace.storage.file.OffsetGapMarker;
 import io.millrace.storage.file.PartitionMetadataFile;
 import io.millrace.storage.producer.ProducerStateManager;
 import io.millrace.storage.segment.BatchCursor;
 import io.millrace.storage.segment.LeftoverFiles;
+import io.millrace.storage.segment.LegacySegmentConverter;
 import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.LogSegments;
-import io.millrace.storage.segment.OldSegments;
 import io.millrace.storage.segment.SegmentFile;
 import io.millrace.storage.segment.SegmentIndexes;
 import java.io.IOException;
@@ -61,7 +61,7 @@ public final class LogLoader {
         LeaderEpochCache epochs = loadEpochs(topicPartition, directory, checkpoints.clean());
         boolean epochsKnown = epochs.latestEpoch().isPresent();
         if (Files.exists(directory)) {
-            new OldSegments(topicPartition, directory, epochs::epochOf).upgrade();
+            new LegacySegmentConverter(topicPartition, directory, epochs::epochOf).upgrade();
         }
         List<LogSegment> segments = openSegments(directory, config);
         boolean mayHaveGaps = mayHaveGaps(directory, config, checkpoints, segments);
@@ -82,7 +82,7 @@ public final class LogLoader {
             end = start;
         }
         if (!epochsKnown) {
-            EpochSearch.fill(epochs, segments, end);
+            LeaderEpochRebuilder.fill(epochs, segments, end);
         }
         epochs.truncateFromEnd(end);
         epochs.truncateFromStart(start);
@@ -139,7 +139,7 @@ public final class LogLoader {
     /** Persists a positive result, because the gaps remain after compaction is disabled. */
     private static boolean mayHaveGaps(
             Path directory, TopicConfig config, Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
-        KnownGaps gaps = new KnownGaps(directory);
+        OffsetGapMarker gaps = new OffsetGapMarker(directory);
         if ((config.cleanupCompact() || checkpoints.compacted()) && segments.size() > 1) {
             gaps.expect();
         }
@@ -159,7 +159,7 @@ public final class LogLoader {
             return OptionalLong.of(checkpoints.logStartOffset());
         }
         long checked = checkpoints.clean() ? Long.MAX_VALUE : checkpoints.recoveryPoint();
-        return new SegmentChain(environment, window).firstMissing(segments, checked);
+        return new SegmentGapDetector(environment, window).firstMissing(segments, checked);
     }
 
     /** The end offset of a loaded log, and whether it had to be truncated there. */

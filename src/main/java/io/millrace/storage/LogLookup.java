@@ -1,7 +1,7 @@
 package io.millrace.storage;
 
 import io.millrace.common.RecordAmount;
-import io.millrace.common.SegmentFacts;
+import io.millrace.common.SegmentDescription;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.UnreadRecords;
 import io.millrace.config.TopicConfig;
@@ -156,13 +156,13 @@ public final class LogLookup {
     }
 
     /** The segments, oldest first. */
-    public List<SegmentFacts> segments() throws IOException {
+    public List<SegmentDescription> segments() throws IOException {
         List<LogSegment> segments = state.segments().list();
-        List<SegmentFacts> facts = new ArrayList<>();
+        List<SegmentDescription> facts = new ArrayList<>();
         for (int index = 0; index < segments.size(); index++) {
             LogSegment segment = segments.get(index);
             boolean active = index == segments.size() - 1;
-            facts.add(new SegmentFacts(
+            facts.add(new SegmentDescription(
                     segment.baseOffset(),
                     active ? state.logEnd().offset() : segments.get(index + 1).baseOffset(),
                     segment.records().sizeBytes(),

@@ -1,9 +1,9 @@
 package io.millrace.storage;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.record.RecordSlice;
-import io.millrace.storage.segment.DamagedBatchException;
+import io.millrace.storage.segment.CorruptBatchException;
 import io.millrace.storage.segment.FileSlice;
 import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.LogSegments;
@@ -46,14 +46,14 @@ final class LogReader {
         try {
             Outcome<RecordSlice> found = slice(offset, maxBytes, upperBound, minOneBatch);
             return found == null ? outOfRange(offset) : found;
-        } catch (DamagedBatchException broken) {
-            Optional<LogDamage.Found> damage = state.damage().found();
+        } catch (CorruptBatchException broken) {
+            Optional<CorruptionTracker.Found> damage = state.damage().found();
             if (damage.isEmpty()) {
                 throw broken;
             }
             return damaged(offset, damage.get().damage());
         } catch (IOException unreadable) {
-            Optional<LogDamage.Found> damage = state.damage().found();
+            Optional<CorruptionTracker.Found> damage = state.damage().found();
             if (damage.isPresent() && damage.get().segment() == segments.floor(offset)) {
                 return damaged(offset, damage.get().damage());
             }
@@ -65,12 +65,12 @@ final class LogReader {
     private Outcome<RecordSlice> outOfRange(long offset) {
         if (state.isClosed()) {
             return Outcome.refused(
-                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
                     "The log of " + state.topicPartition()
                             + " is closed: it was deleted or the broker is shutting down.");
         }
         return Outcome.refused(
-                Refusal.Reason.OFFSET_OUT_OF_RANGE,
+                OperationError.Reason.OFFSET_OUT_OF_RANGE,
                 "Offset " + offset + " is out of range for " + state.topicPartition() + ", which has offsets "
                         + state.logStartOffset() + " to " + state.logEnd().offset() + " (exclusive).");
     }
@@ -106,23 +106,23 @@ final class LogReader {
     /** Verifies bytes that this process did not write before serving them for the first time. */
     private Outcome<RecordSlice> takeSound(LogSegment segment, long offset, int position, int sizeBytes, int limit)
             throws IOException {
-        SegmentAudit audit = new SegmentAudit(state, segment, limit);
+        SegmentVerifier audit = new SegmentVerifier(state, segment, limit);
         int context = segment.indexes().positionOf(Math.max(offset - 1, segment.baseOffset()), segment.records());
-        Damage found = audit.check(Math.min(context, position), position, position + sizeBytes);
+        LogCorruption found = audit.check(Math.min(context, position), position, position + sizeBytes);
         if (found == null) {
             return take(segment, position, sizeBytes);
         }
-        Optional<Damage> damage = state.damage().confirm(segment);
+        Optional<LogCorruption> damage = state.damage().confirm(segment);
         if (audit.soundEnd() > position) {
             return take(segment, position, Math.min(sizeBytes, audit.soundEnd() - position));
         }
         return damage.isPresent() ? damaged(offset, damage.get()) : NOTHING;
     }
 
-    private Outcome<RecordSlice> damaged(long offset, Damage damage) {
+    private Outcome<RecordSlice> damaged(long offset, LogCorruption logCorruption) {
         return Outcome.refused(
-                Refusal.Reason.CORRUPT_MESSAGE,
-                "Cannot read offset " + offset + " of " + state.topicPartition() + ": " + damage.sentence()
+                OperationError.Reason.CORRUPT_MESSAGE,
+                "Cannot read offset " + offset + " of " + state.topicPartition() + ": " + logCorruption.sentence()
                         + ". Restore the file, or resume after the corrupt records. Deleting the records up to that"
                         + " point allows the file to be removed.");
     }
@@ -179,7 +179,7 @@ final class LogReader {
                     throw renamed;
                 }
                 return null;
-            } catch (DamagedBatchException broken) {
+            } catch (CorruptBatchException broken) {
                 state.damage().confirm(segment);
                 throw broken;
             } finally {

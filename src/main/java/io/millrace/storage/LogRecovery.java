@@ -154,7 +154,7 @@ final class LogRecovery {
         boolean prepared = damage == null && cursor.damage() != null && isPrepared(cursor, nextOffset, due);
         damage = damage == null && !prepared ? cursor.damage() : damage;
         // If another segment follows, a torn write is indistinguishable from corruption and counts as such.
-        boolean torn = damage != null && due.isEmpty() && UnforcedEnd.isAt(records, cursor.position(), nextOffset);
+        boolean torn = damage != null && due.isEmpty() && UnsyncedTail.isAt(records, cursor.position(), nextOffset);
         if (prepared) {
             records.truncateTo(cursor.position());
         } else if (damage != null) {
@@ -168,7 +168,7 @@ final class LogRecovery {
                     torn ? " that had not been fsynced" : "",
                     damage);
             if (!torn && due.isEmpty()) {
-                CutRecords.keep(topicPartition, records, cursor.position(), nextOffset);
+                RecordSalvager.keep(topicPartition, records, cursor.position(), nextOffset);
             }
             records.truncateTo(cursor.position());
         }

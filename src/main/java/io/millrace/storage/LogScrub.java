@@ -1,19 +1,19 @@
 package io.millrace.storage;
 
-import io.millrace.storage.segment.CheckedBytes;
 import io.millrace.storage.segment.LogSegment;
+import io.millrace.storage.segment.VerifiedRange;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * One scan of a log for corruption, performed in bounded steps. Findings are reported through {@link LogDamage#first}.
+ * One scan of a log for corruption, performed in bounded steps. Findings are reported through {@link CorruptionTracker#first}.
  *
  * <p>Confined to one worker at a time. The scan of a segment stops at its first corruption.
  */
 public final class LogScrub {
     private final LogState state;
-    private final LogDamage damage;
+    private final CorruptionTracker damage;
     private final boolean all;
     private final Deque<LogSegment> left;
     private int position;
@@ -21,7 +21,7 @@ public final class LogScrub {
     /** The position of a batch before {@link #position}, from which the next expected offset is derived. */
     private int context;
 
-    LogScrub(LogState state, LogDamage damage, boolean all) {
+    LogScrub(LogState state, CorruptionTracker damage, boolean all) {
         this.state = state;
         this.damage = damage;
         this.all = all;
@@ -57,7 +57,7 @@ public final class LogScrub {
     /** Data that this process appended to the active segment is skipped until the segment is sealed. */
     private int endOf(LogSegment segment) {
         boolean active = state.segments().active() == segment;
-        CheckedBytes checked = segment.checked();
+        VerifiedRange checked = segment.checked();
         if (active || !all) {
             return checked.containsAll()
                     ? 0
@@ -69,8 +69,9 @@ public final class LogScrub {
     private long look(LogSegment segment, int end, long maxBytes) throws IOException {
         int from = position;
         int to = (int) Math.min(end, from + maxBytes);
-        SegmentAudit audit = new SegmentAudit(state, segment, segment.records().sizeBytes());
-        Damage found = audit.check(context, from, to);
+        SegmentVerifier audit =
+                new SegmentVerifier(state, segment, segment.records().sizeBytes());
+        LogCorruption found = audit.check(context, from, to);
         if (found != null) {
             damage.confirm(segment);
             next();

@@ -4,7 +4,7 @@ import io.millrace.common.Invariants;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.TopicConfig;
-import io.millrace.storage.file.KnownGaps;
+import io.millrace.storage.file.OffsetGapMarker;
 import io.millrace.storage.producer.ProducerStateManager;
 import io.millrace.storage.segment.HotTail;
 import io.millrace.storage.segment.LogSegments;
@@ -36,7 +36,7 @@ public final class LogState {
     private final LeaderEpochCache epochs;
     private final ProducerStateManager producers;
     private volatile Path directory;
-    private volatile KnownGaps gaps;
+    private volatile OffsetGapMarker gaps;
     private volatile TopicConfig config;
     private volatile long logStartOffset;
     private volatile LogPosition logEnd;
@@ -44,7 +44,7 @@ public final class LogState {
     private volatile Optional<LogPosition> firstUnstable = Optional.empty();
     private volatile boolean closed;
 
-    private final LogDamage damage = new LogDamage(this);
+    private final CorruptionTracker damage = new CorruptionTracker(this);
     private final HotTail hotTail = new HotTail();
 
     /** The recovery point that is checkpointed or being checkpointed. Set by the checkpoint writer. */
@@ -66,7 +66,7 @@ public final class LogState {
         this.epochs = loaded.epochs();
         this.producers = loaded.producers();
         this.directory = loaded.directory();
-        this.gaps = new KnownGaps(directory);
+        this.gaps = new OffsetGapMarker(directory);
         this.config = config;
         this.logStartOffset = loaded.logStartOffset();
         this.recordedLogStart = logStartOffset;
@@ -109,12 +109,12 @@ public final class LogState {
     /** Updates the path after the directory was renamed. The file names are unchanged. */
     public void directory(Path directory) {
         this.directory = directory;
-        gaps = new KnownGaps(directory);
+        gaps = new OffsetGapMarker(directory);
         producers.directory(directory);
         segments.list().forEach(segment -> segment.records().movedTo(directory));
     }
 
-    KnownGaps gaps() {
+    OffsetGapMarker gaps() {
         return gaps;
     }
 
@@ -229,7 +229,7 @@ public final class LogState {
         return hotTail;
     }
 
-    LogDamage damage() {
+    CorruptionTracker damage() {
         return damage;
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.storage;
 
 import io.millrace.common.file.FileReplacement;
-import io.millrace.storage.file.SpareRoom;
+import io.millrace.storage.file.DiskSpaceReserve;
 import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.Retention;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class LogTrimmer {
         int count = hold.release(spans(expired, end), state.nowMs());
         if (count > 0) {
             if (count == state.segments().count()) {
-                SpareRoom.orWithSpare(
+                DiskSpaceReserve.orWithSpare(
                         FileReplacement.directoryOf(state.directory()), () -> roller.roll(end.offset(), end.offset()));
             }
             deleteFirst(count);

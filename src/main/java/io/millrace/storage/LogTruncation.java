@@ -45,7 +45,7 @@ final class LogTruncation {
 
     /** As {@link PartitionLog#cutDamage}. */
     void cutDamage() throws IOException {
-        LogDamage.Found found = state.damage().found().orElseThrow();
+        CorruptionTracker.Found found = state.damage().found().orElseThrow();
         LOG.info(
                 "{}: truncating from offset {} to {}, where the corruption begins",
                 state.topicPartition(),

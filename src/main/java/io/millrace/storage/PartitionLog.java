@@ -9,9 +9,9 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.RecordSlice;
+import io.millrace.storage.file.DiskSpaceReserve;
 import io.millrace.storage.file.LogFiles;
 import io.millrace.storage.file.PartitionMetadataFile;
-import io.millrace.storage.file.SpareRoom;
 import io.millrace.storage.producer.AppendOrigin;
 import io.millrace.storage.producer.ProducerStateManager;
 import io.millrace.storage.segment.Retention;
@@ -34,7 +34,7 @@ import java.util.OptionalLong;
  */
 public final class PartitionLog {
     /** Replaced as a whole when the log moves to another directory. */
-    private volatile LogParts parts;
+    private volatile LogComponents parts;
 
     private final OptionalLong firstMissing;
     private volatile long highWatermark;
@@ -42,7 +42,7 @@ public final class PartitionLog {
 
     PartitionLog(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
         firstMissing = loaded.firstMissing();
-        parts = LogParts.of(loaded, config, environment);
+        parts = LogComponents.of(loaded, config, environment);
     }
 
     /** Any thread. */
@@ -62,7 +62,7 @@ public final class PartitionLog {
 
     /** Returns whether the disk is low on space or full. Any thread. */
     public boolean diskRunsShort() {
-        return SpareRoom.runsShort(directory());
+        return DiskSpaceReserve.runsShort(directory());
     }
 
     /** Any thread. */
@@ -245,7 +245,7 @@ public final class PartitionLog {
      */
     public Outcome<RecordSlice> read(long offset, int maxBytes, LogPosition upperBound, boolean minOneBatch)
             throws IOException {
-        LogParts current = parts;
+        LogComponents current = parts;
         try {
             Outcome<RecordSlice> outcome = current.reader().read(offset, maxBytes, upperBound, minOneBatch);
             if (outcome instanceof Outcome.Done<RecordSlice> || current.state() == parts.state()) {
@@ -300,7 +300,7 @@ public final class PartitionLog {
     }
 
     /** Returns the corruption tracker. Like {@link #lookup}, it must not be cached. Any thread. */
-    public LogDamage damage() {
+    public CorruptionTracker damage() {
         return parts.state().damage();
     }
 
@@ -411,7 +411,8 @@ public final class PartitionLog {
      */
     public Path keepFrom(long offset, String name) throws IOException {
         parts.state().failIfClosed();
-        return TailCopy.write(this, name, offset, parts.state().environment().opener());
+        return LogTailBackup.write(
+                this, name, offset, parts.state().environment().opener());
     }
 
     /** Removes all batches at and after {@code offsetExclusive}. */
@@ -456,7 +457,7 @@ public final class PartitionLog {
     }
 
     /** Returns the current components. A move to another log directory replaces them. */
-    public LogParts parts() {
+    public LogComponents parts() {
         return parts;
     }
 
@@ -466,7 +467,7 @@ public final class PartitionLog {
      * @param former the current location of the old files
      */
     public void relocate(PartitionLog copy, Path former) throws IOException {
-        LogParts old = parts;
+        LogComponents old = parts;
         Invariants.check(
                 copy.logEnd().equals(old.state().logEnd()),
                 "the future replica ends at %s, expected %s",

@@ -1,6 +1,6 @@
 package io.millrace.store;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +29,7 @@ public record BackupBundle(long sequence, List<Slice> slices) {
      * @param endOffset exclusive
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared, and too large to copy.
-    public record Slice(TierKey partition, long baseOffset, long endOffset, byte[] batches) {}
+    public record Slice(TieredPartitionId partition, long baseOffset, long endOffset, byte[] batches) {}
 
     public byte[] toBytes() {
         return FramedBytes.write(MAGIC, VERSION, out -> {

@@ -1,6 +1,6 @@
 package io.millrace.store;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.TopicId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -22,7 +22,7 @@ import java.util.Map;
  *
  * @param bundles in the order of their sequence numbers
  */
-public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
+public record BackupIndex(List<Bundle> bundles, Map<TieredPartitionId, Entry> entries) {
     public static final BackupIndex EMPTY = new BackupIndex(List.of(), Map.of());
 
     private static final String MAGIC = "MRTX";
@@ -71,7 +71,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
                 out.writeInt(bundle.sizeBytes());
             }
             out.writeInt(entries.size());
-            for (Map.Entry<TierKey, Entry> partition : entries.entrySet()) {
+            for (Map.Entry<TieredPartitionId, Entry> partition : entries.entrySet()) {
                 Entry entry = partition.getValue();
                 writeKey(out, partition.getKey());
                 out.writeInt(entry.leaderEpoch());
@@ -90,7 +90,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
             for (int left = in.readInt(); left > 0; left--) {
                 bundles.add(new Bundle(in.readLong(), in.readLong(), in.readInt()));
             }
-            Map<TierKey, Entry> entries = new HashMap<>();
+            Map<TieredPartitionId, Entry> entries = new HashMap<>();
             for (int left = in.readInt(); left > 0; left--) {
                 entries.put(
                         readKey(in),
@@ -100,13 +100,13 @@ public record BackupIndex(List<Bundle> bundles, Map<TierKey, Entry> entries) {
         });
     }
 
-    static void writeKey(DataOutputStream out, TierKey key) throws IOException {
+    static void writeKey(DataOutputStream out, TieredPartitionId key) throws IOException {
         out.writeLong(key.topicId().mostSignificantBits());
         out.writeLong(key.topicId().leastSignificantBits());
         out.writeInt(key.partition());
     }
 
-    static TierKey readKey(DataInputStream in) throws IOException {
-        return new TierKey(new TopicId(in.readLong(), in.readLong()), in.readInt());
+    static TieredPartitionId readKey(DataInputStream in) throws IOException {
+        return new TieredPartitionId(new TopicId(in.readLong(), in.readLong()), in.readInt());
     }
 }

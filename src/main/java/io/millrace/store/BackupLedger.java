@@ -1,6 +1,6 @@
 package io.millrace.store;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.BackupIndex.Bundle;
 import io.millrace.store.BackupIndex.Entry;
 import java.util.ArrayList;
@@ -23,9 +23,9 @@ import java.util.TreeMap;
  * dropped}. A bundle is retained while an entry or an unfinished copy covers it.
  */
 public final class BackupLedger {
-    private final Map<TierKey, Entry> entries;
+    private final Map<TieredPartitionId, Entry> entries;
     private final NavigableMap<Long, Bundle> bundles = new TreeMap<>();
-    private final Map<TierKey, Copy> copies = new HashMap<>();
+    private final Map<TieredPartitionId, Copy> copies = new HashMap<>();
 
     /** A backup that this process is writing. */
     private static final class Copy {
@@ -53,7 +53,12 @@ public final class BackupLedger {
      * compaction may have removed a tombstone that the backup lacks.
      */
     public void prepare(
-            TierKey key, int leaderEpoch, long startOffset, long endOffset, long deleteRetentionMs, long nowMs) {
+            TieredPartitionId key,
+            int leaderEpoch,
+            long startOffset,
+            long endOffset,
+            long deleteRetentionMs,
+            long nowMs) {
         Copy copy = copies.get(key);
         if (copy == null
                 || copy.entry.leaderEpoch() != leaderEpoch
@@ -66,12 +71,12 @@ public final class BackupLedger {
     }
 
     /** Stops the backups of all other partitions. Their entries are kept. */
-    public void continueOnly(Set<TierKey> wanted) {
+    public void continueOnly(Set<TieredPartitionId> wanted) {
         copies.keySet().retainAll(wanted);
     }
 
     /** The first offset that the backup of a prepared partition lacks. */
-    public long nextOffset(TierKey key) {
+    public long nextOffset(TieredPartitionId key) {
         return copy(key).nextOffset;
     }
 
@@ -85,7 +90,7 @@ public final class BackupLedger {
     }
 
     /** Records that the backup has everything before {@code offset}, of a log that ended at {@code endOffset} at {@code asOfMs}. */
-    public void advance(TierKey key, long offset, long endOffset, long asOfMs) {
+    public void advance(TieredPartitionId key, long offset, long endOffset, long asOfMs) {
         Copy copy = copy(key);
         copy.nextOffset = offset;
         if (offset >= endOffset) {
@@ -97,13 +102,13 @@ public final class BackupLedger {
     }
 
     /** The entries of partitions that this broker does not back up now. */
-    public Map<TierKey, Entry> retired() {
-        Map<TierKey, Entry> retired = new HashMap<>(entries);
+    public Map<TieredPartitionId, Entry> retired() {
+        Map<TieredPartitionId, Entry> retired = new HashMap<>(entries);
         retired.keySet().removeAll(copies.keySet());
         return retired;
     }
 
-    public void drop(TierKey key) {
+    public void drop(TieredPartitionId key) {
         entries.remove(key);
     }
 
@@ -131,7 +136,7 @@ public final class BackupLedger {
         return new BackupIndex(liveBundles(), entries);
     }
 
-    private Copy copy(TierKey key) {
+    private Copy copy(TieredPartitionId key) {
         return Objects.requireNonNull(copies.get(key), "not prepared");
     }
 }

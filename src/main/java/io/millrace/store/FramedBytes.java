@@ -42,7 +42,7 @@ final class FramedBytes {
             out.writeBytes(magic);
             out.writeByte(version);
             content.write(out);
-            out.writeInt(ObjectSums.of(bytes.toByteArray(), bytes.size()));
+            out.writeInt(ObjectChecksums.of(bytes.toByteArray(), bytes.size()));
         } catch (IOException impossible) {
             throw new UncheckedIOException("failed to write to a byte array", impossible);
         }
@@ -54,7 +54,7 @@ final class FramedBytes {
         if (end < HEAD_BYTES || !new String(bytes, 0, 4, StandardCharsets.ISO_8859_1).equals(magic)) {
             throw new UnreadableObjectException("it does not have the expected format");
         }
-        if (ByteBuffer.wrap(bytes).getInt(end) != ObjectSums.of(bytes, end)) {
+        if (ByteBuffer.wrap(bytes).getInt(end) != ObjectChecksums.of(bytes, end)) {
             throw new UnreadableObjectException("checksum mismatch (the object was modified or is corrupt)");
         }
         if (bytes[4] > version) {

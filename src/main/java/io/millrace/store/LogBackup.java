@@ -78,7 +78,7 @@ public record LogBackup(List<Piece> pieces) {
                         in.readLong(), in.readLong(), in.readInt(), in.readLong(), in.readInt(), OptionalInt.empty()));
             }
             for (int i = 0; i < count; i++) {
-                pieces.set(i, pieces.get(i).with(ObjectSums.next(in)));
+                pieces.set(i, pieces.get(i).with(ObjectChecksums.next(in)));
             }
             return new LogBackup(pieces);
         });

@@ -1,7 +1,7 @@
 package io.millrace.store;
 
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 public record ObjectNames(String prefix, String clusterId) {
     /** Returns the key prefix of a partition's segments and manifests. */
-    public String folder(TierKey partition) {
+    public String folder(TieredPartitionId partition) {
         return tiers() + partition.topicId() + "/" + partition.partition() + "/";
     }
 
@@ -34,7 +34,7 @@ public record ObjectNames(String prefix, String clusterId) {
     }
 
     /** Returns the key prefix of a partition's log backup. */
-    public String backups(TierKey partition) {
+    public String backups(TieredPartitionId partition) {
         return backups() + partition.topicId() + "/" + partition.partition() + "/";
     }
 
@@ -96,16 +96,16 @@ public record ObjectNames(String prefix, String clusterId) {
         return processes() + nodeId + "/";
     }
 
-    /** Returns the name, relative to the partition's prefix, of the manifest that a {@link TierMark} refers to. */
-    public static String manifest(TierMark mark) {
+    /** Returns the name, relative to the partition's prefix, of the manifest that a {@link RemoteLogRange} refers to. */
+    public static String manifest(RemoteLogRange mark) {
         return "%010d-%019d-%s.manifest".formatted(mark.term(), mark.sequence(), hex(mark.random()));
     }
 
-    /** Builds the {@link TierMark} for a manifest name. The inverse of {@link #manifest}. */
-    public static TierMark mark(
+    /** Builds the {@link RemoteLogRange} for a manifest name. The inverse of {@link #manifest}. */
+    public static RemoteLogRange mark(
             String manifest, long startOffset, long endOffset, int lastEpoch, long sizeBytes, int segments) {
         String[] parts = manifest.substring(0, manifest.indexOf('.')).split("-", -1);
-        return new TierMark(
+        return new RemoteLogRange(
                 Integer.parseInt(parts[0]),
                 Long.parseLong(parts[1]),
                 HexFormat.fromHexDigitsToLong(parts[2]),

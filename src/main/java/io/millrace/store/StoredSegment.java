@@ -7,7 +7,7 @@ package io.millrace.store;
  * @param term the epoch of the leader that uploaded it
  * @param random makes the object name unique
  * @param recordBytes the size of the batches at the start of the object
- * @param tailBytes the size of the {@link SegmentTail} after them
+ * @param tailBytes the size of the {@link SegmentFooter} after them
  * @param largestTimestampMs the largest record timestamp, or the file's modification time if the records have none
  * @param firstEpoch the leader epoch of the first record
  * @param aborted whether it contains records of aborted transactions

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A finished data file, as described in a manifest. Immutable.
  *
- * @param name the name assigned by {@link NewFiles}
+ * @param name the name assigned by {@link DataFileFactory}
  * @param metrics the column metrics by column ID; some columns may have none
  * @param splitOffsets the start positions of the row groups, in order
  */

@@ -1,7 +1,7 @@
 package io.millrace.tables;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.peer.PeerCalls;
 import io.vertx.core.Future;
@@ -16,12 +16,12 @@ public final class DataFiles {
 
     private static final long TIMEOUT_MS = 10_000;
 
-    private final DataFolder own;
+    private final LocalDataFiles own;
     private final int nodeId;
     private final BlockingPool reads;
     private final PeerCalls peers;
 
-    public DataFiles(DataFolder own, int nodeId, BlockingPool reads, PeerCalls peers) {
+    public DataFiles(LocalDataFiles own, int nodeId, BlockingPool reads, PeerCalls peers) {
         this.own = own;
         this.nodeId = nodeId;
         this.reads = reads;
@@ -30,13 +30,13 @@ public final class DataFiles {
 
     /** Starts serving reads from other brokers. */
     public Future<Void> serve() {
-        return peers.serve(FileCall.KIND, this::readHere);
+        return peers.serve(ReadDataFileRequest.KIND, this::readHere);
     }
 
     /** Reads a byte range from the first replica that has the file and responds. */
     public Future<Outcome<FilePart>> read(String table, String name, long position, int maxBytes) {
-        FileCall call = new FileCall(table, name, position, Math.min(maxBytes, MAX_PART_BYTES));
-        List<Integer> holders = DataFolder.holders(name);
+        ReadDataFileRequest call = new ReadDataFileRequest(table, name, position, Math.min(maxBytes, MAX_PART_BYTES));
+        List<Integer> holders = LocalDataFiles.holders(name);
         return holders.contains(nodeId) || holders.isEmpty()
                 ? readHere(call).compose(own -> own instanceof Outcome.Done ? done(own) : others(call, holders, 0, own))
                 : others(call, holders, 0, missing(call));
@@ -47,23 +47,23 @@ public final class DataFiles {
     }
 
     private Future<Outcome<FilePart>> others(
-            FileCall call, List<Integer> holders, int index, Outcome<FilePart> refused) {
+            ReadDataFileRequest call, List<Integer> holders, int index, Outcome<FilePart> refused) {
         if (index == holders.size()) {
             return done(refused);
         }
         int holder = holders.get(index);
         return holder == nodeId
                 ? others(call, holders, index + 1, refused)
-                : peers.call(holder, FileCall.KIND, call, TIMEOUT_MS)
+                : peers.call(holder, ReadDataFileRequest.KIND, call, TIMEOUT_MS)
                         .compose(part ->
                                 part instanceof Outcome.Done ? done(part) : others(call, holders, index + 1, part));
     }
 
-    private static Outcome<FilePart> missing(FileCall call) {
+    private static Outcome<FilePart> missing(ReadDataFileRequest call) {
         return Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Data file " + call.name() + " does not exist.");
     }
 
-    private Future<Outcome<FilePart>> readHere(FileCall call) {
+    private Future<Outcome<FilePart>> readHere(ReadDataFileRequest call) {
         return reads.run(() -> own.read(call.table(), call.name(), call.position(), call.maxBytes()))
                 .map(Outcome::done)
                 .otherwise(failure -> failure instanceof NoSuchFileException

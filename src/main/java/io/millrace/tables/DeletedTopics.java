@@ -7,7 +7,7 @@ import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.TopicId;
 import io.millrace.config.TableSettings;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * topics deleted within a few seconds.
  */
 public final class DeletedTopics implements ImageListener {
-    private final PartitionDirectory partitions;
+    private final HostedPartitions partitions;
     private final int nodeId;
     private final Map<TopicId, Deleted> waiting = new ConcurrentHashMap<>();
 
@@ -42,7 +42,7 @@ public final class DeletedTopics implements ImageListener {
         }
     }
 
-    public DeletedTopics(PartitionDirectory partitions, int nodeId) {
+    public DeletedTopics(HostedPartitions partitions, int nodeId) {
         this.partitions = partitions;
         this.nodeId = nodeId;
     }
@@ -66,10 +66,10 @@ public final class DeletedTopics implements ImageListener {
     }
 
     /** Returns the notifications for the topics whose end offsets are known. */
-    List<GoneCall> calls() {
+    List<TopicDeletedRequest> calls() {
         return waiting.entrySet().stream()
                 .flatMap(topic -> topic.getValue().ends().stream()
-                        .map(ends -> new GoneCall(topic.getValue().name(), topic.getKey(), ends)))
+                        .map(ends -> new TopicDeletedRequest(topic.getValue().name(), topic.getKey(), ends)))
                 .toList();
     }
 

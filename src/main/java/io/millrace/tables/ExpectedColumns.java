@@ -6,7 +6,7 @@ import io.millrace.coordinator.table.TopicTable;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.service.schema.SchemaLookup;
 import io.millrace.table.TableColumns;
-import io.millrace.table.rows.FirstColumns;
+import io.millrace.table.rows.InitialColumns;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +39,7 @@ record ExpectedColumns(BlockingPool pool, RegistrySchemas schemas, TableShards s
 
     private static TableCommand.Expect expect(
             TopicTable table, Optional<SchemaLookup.Latest> key, Optional<SchemaLookup.Latest> value) {
-        TableColumns columns = FirstColumns.expected(
+        TableColumns columns = InitialColumns.expected(
                 table.rows().columns(), key.map(SchemaLookup.Latest::schema), value.map(SchemaLookup.Latest::schema));
         Set<String> ids = Stream.concat(key.stream(), value.stream())
                 .map(latest -> Integer.toString(latest.id()))

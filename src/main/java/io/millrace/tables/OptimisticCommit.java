@@ -28,14 +28,14 @@ final class OptimisticCommit {
         String name = table.head().name();
         return pool.run(() -> change.of(table))
                 .compose(command -> shards.submit(name, command))
-                .map(TableTurns::granted)
+                .map(TableUpdater::granted)
                 .compose(answer -> answer instanceof Outcome.Done<TopicTable> done
                         ? Future.succeededFuture(done.value())
                         : shards.submit(name, new TableCommand.FindTable(table.topic()))
-                                .map(TableTurns::granted)
+                                .map(TableUpdater::granted)
                                 .compose(now -> now.isPresent() && isNewer(now.get(), table) && attempts > 1
                                         ? commit(pool, shards, now.get(), change, attempts - 1)
-                                        : Future.succeededFuture(TableTurns.granted(answer))));
+                                        : Future.succeededFuture(TableUpdater.granted(answer))));
     }
 
     /** A table that was dropped and created again is not a newer version: the files were written for the old one. */

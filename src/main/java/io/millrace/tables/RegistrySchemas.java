@@ -1,8 +1,8 @@
 package io.millrace.tables;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.SchemaTag;
 import io.millrace.service.schema.SchemaLookup;
@@ -41,7 +41,7 @@ public final class RegistrySchemas implements RowSchemas {
         String subject = settings.getOrDefault(key, "");
         return subject.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Answers.await(lookup.latest(subject), "the schema registry")
+                : Optional.of(BlockingAwait.await(lookup.latest(subject), "the schema registry")
                         .<Outcome<SchemaTag>>map(latest -> Outcome.done(new SchemaTag.Id(latest.id())))
                         .orElseGet(() -> Outcome.refused(
                                 Reason.INVALID_RECORD,
@@ -54,7 +54,7 @@ public final class RegistrySchemas implements RowSchemas {
         Future<Optional<ParsedSchema>> asked = tag instanceof SchemaTag.Id byNumber
                 ? lookup.find(byNumber.id())
                 : lookup.find(((SchemaTag.Guid) tag).guid());
-        return Answers.await(asked, "the schema registry")
+        return BlockingAwait.await(asked, "the schema registry")
                 .<Outcome<ParsedSchema>>map(Outcome::done)
                 .orElseGet(() -> Outcome.refused(
                         Reason.INVALID_RECORD,

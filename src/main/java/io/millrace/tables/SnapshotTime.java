@@ -3,7 +3,7 @@ package io.millrace.tables;
 /**
  * Chooses the timestamp of a table's next snapshot. Some engines read the newest snapshot that is not younger than their statement. The load that
  * triggers a commit comes after the statement began, so a snapshot stamped with the commit time would be invisible to the query that caused it.
- * Instead it gets the time at which its first record arrived. Confined to {@link TableWork}.
+ * Instead it gets the time at which its first record arrived. Confined to {@link TableUpdateScheduler}.
  */
 final class SnapshotTime {
     /** Record timestamps are set by producers, so they are trusted only this far back. No load waits longer. */

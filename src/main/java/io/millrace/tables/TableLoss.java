@@ -11,11 +11,11 @@ final class TableLoss {
 
     private TableLoss() {}
 
-    static Optional<TableFinding> of(TableHead table, long nowMs) {
+    static Optional<TableAlert> of(TableHead table, long nowMs) {
         long agoMs = Math.max(0, nowMs - table.lostMs());
         return table.lostMs() == 0 || agoMs > DAY_MS
                 ? Optional.empty()
-                : Optional.of(new TableFinding(
+                : Optional.of(new TableAlert(
                         "table_lost_records",
                         table.name(),
                         "Table " + table.name() + " is permanently missing "

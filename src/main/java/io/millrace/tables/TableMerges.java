@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Rewrites a table's files without changing its rows. Immutable. */
-record TableMerges(BlockingPool pool, TableShards shards, TableTurns.Ports ports) {
+record TableMerges(BlockingPool pool, TableShards shards, TableUpdater.Ports ports) {
     /** Merges data files of the table, or of its table of rejected records. */
     Future<TopicTable> merge(TopicTable table, List<TableFile> files, boolean isRejected) {
         return pool.run(() -> write(table, files, isRejected))

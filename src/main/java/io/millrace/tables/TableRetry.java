@@ -31,7 +31,7 @@ final class TableRetry {
     private final Context context;
     private final BlockingPool pool;
     private final TableShards shards;
-    private final TableTurns.Ports ports;
+    private final TableUpdater.Ports ports;
     private final TopicRegistration topic;
     private final TopicTable table;
     private final List<TableFile> files;
@@ -41,7 +41,7 @@ final class TableRetry {
             Context context,
             BlockingPool pool,
             TableShards shards,
-            TableTurns.Ports ports,
+            TableUpdater.Ports ports,
             TopicRegistration topic,
             TopicTable table) {
         this.context = context;
@@ -59,15 +59,16 @@ final class TableRetry {
         if (files.isEmpty()) {
             return Future.succeededFuture(table);
         }
-        return pool.run(() -> TableTurns.begin(ports, topic, table)).compose(translation -> {
+        return pool.run(() -> TableUpdater.begin(ports, topic, table)).compose(translation -> {
             Promise<Void> translated = Promise.promise();
             translateNext(translation, translated);
             return translated
                     .future()
-                    .compose(done -> pool.run(() -> command(TableTurns.withFirstColumns(table, translation.finish()))))
+                    .compose(
+                            done -> pool.run(() -> command(TableUpdater.withFirstColumns(table, translation.finish()))))
                     .compose(command -> shards.submit(topic.name(), command))
-                    .map(TableTurns::granted)
-                    .map(TableTurns::granted)
+                    .map(TableUpdater::granted)
+                    .map(TableUpdater::granted)
                     .onComplete(ended -> pool.run(() -> {
                         translation.close();
                         return null;
@@ -89,16 +90,16 @@ final class TableRetry {
     }
 
     private Future<?> translateGroup(RangeTranslation translation) {
-        RangeCopy.Sink onlyRejected = (partition, record) -> {
+        LogRangeReader.Sink onlyRejected = (partition, record) -> {
             if (rejected.claim(partition, record.offset())) {
-                RangeCopy.into(translation).add(partition, record);
+                LogRangeReader.into(translation).add(partition, record);
             }
         };
         return logStarts().compose(starts -> {
             List<PlannedRange> plan = rejected.ranges(starts).stream()
                     .map(range -> new PlannedRange(range.partition(), range.fromInclusive(), range.toExclusive()))
                     .toList();
-            return new RangeCopy(context, pool, ports.records(), topic, plan, onlyRejected, () -> false).run();
+            return new LogRangeReader(context, pool, ports.records(), topic, plan, onlyRejected, () -> false).run();
         });
     }
 
@@ -106,7 +107,7 @@ final class TableRetry {
         return Future.all(topic.partitions().stream()
                         .map(partition -> ports.records()
                                 .start(topic, partition.partition())
-                                .map(TableTurns::granted))
+                                .map(TableUpdater::granted))
                         .toList())
                 .map(all -> all.<Long>list());
     }
@@ -126,7 +127,7 @@ final class TableRetry {
                 .mapToLong(DataFile::rowCount)
                 .sum();
         if (after != before) {
-            throw new TableTrouble("The retry for table " + topic.name() + " was not committed: it produced " + after
+            throw new TableException("The retry for table " + topic.name() + " was not committed: it produced " + after
                     + " records from " + before + ".");
         }
         Map<String, Long> reasons = RejectionReasons.sum(Stream.of(translated.reasons(), rejected.missingReasons()));

@@ -1,8 +1,8 @@
 package io.millrace.tables;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.table.TableCommand;
 import io.millrace.coordinator.table.TopicTable;
@@ -28,11 +28,11 @@ public final class Tables {
 
     private final Vertx vertx;
     private final TableShards shards;
-    private final TableWork work;
-    private final TableUpkeep upkeep;
+    private final TableUpdateScheduler work;
+    private final TableMaintenance upkeep;
     private final ManifestLengths lengths = new ManifestLengths();
 
-    public Tables(Vertx vertx, TableShards shards, TableWork work, TableUpkeep upkeep) {
+    public Tables(Vertx vertx, TableShards shards, TableUpdateScheduler work, TableMaintenance upkeep) {
         this.vertx = vertx;
         this.shards = shards;
         this.work = work;
@@ -60,7 +60,7 @@ public final class Tables {
             }
             return rounds > 0
                     ? vertx.timer(LOADING_ROUND_MS, TimeUnit.MILLISECONDS).compose(later -> all(rounds - 1))
-                    : Future.failedFuture(new TableTrouble("This broker is still loading its tables."));
+                    : Future.failedFuture(new TableException("This broker is still loading its tables."));
         });
     }
 
@@ -148,7 +148,7 @@ public final class Tables {
         return upkeep.retry(topic, table);
     }
 
-    public TableStanding standing(TopicId topic, String name) {
+    public TableLag standing(TopicId topic, String name) {
         return work.standing(topic, name);
     }
 }

@@ -6,7 +6,7 @@ import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The scheduling state and lag of one topic's table. Confined to {@link TableWork}. */
+/** The scheduling state and lag of one topic's table. Confined to {@link TableUpdateScheduler}. */
 final class TopicJob {
     private static final long FIRST_PAUSE_NANOS = 250_000_000L;
     private static final int MOST_DOUBLINGS = 7;
@@ -140,10 +140,10 @@ final class TopicJob {
         return isNews;
     }
 
-    TableStanding standing(long nowNanos) {
+    TableLag standing(long nowNanos) {
         long openMs = open.ageMs(nowNanos);
         boolean isHeld = trouble.isEmpty() && openMs >= Math.max(MOST_OPEN_MS, settings.maxLagMs());
-        return new TableStanding(
+        return new TableLag(
                 topic.name(),
                 lagRecords + open.records(),
                 trouble.isEmpty(),

@@ -2,8 +2,8 @@ package io.millrace.telemetry;
 
 import io.millrace.common.Clock;
 import io.millrace.metrics.Exposition;
-import io.millrace.metrics.FigureSource;
 import io.millrace.metrics.Latency;
+import io.millrace.metrics.MetricsSource;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -13,7 +13,7 @@ import io.vertx.core.Vertx;
  * Measures event loop lag: a verticle on each event loop sets a timer and records how late it fires. Thread-safe
  * because it consists of adders.
  */
-public final class EventLoopLag implements FigureSource {
+public final class EventLoopLag implements MetricsSource {
     private static final long INTERVAL_MS = 500;
 
     private final Clock clock;

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.millrace.metrics.FigureSource;
+import io.millrace.metrics.MetricsSource;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.VertxOptions;
@@ -51,7 +51,7 @@ public final class Telemetry {
     }
 
     /** Registers the JVM and broker metrics. Call once, when the broker is ready. */
-    public void bind(List<FigureSource> sources) {
+    public void bind(List<MetricsSource> sources) {
         JvmGcMetrics listening = new JvmGcMetrics();
         collections.set(listening);
         List.of(
@@ -62,7 +62,7 @@ public final class Telemetry {
                         new FileDescriptorMetrics(),
                         listening)
                 .forEach(binder -> binder.bindTo(registry));
-        registry.getPrometheusRegistry().register(new FigureCollector(sources));
+        registry.getPrometheusRegistry().register(new MetricsCollector(sources));
     }
 
     /** Returns all metrics in a Prometheus exposition format. */

@@ -7,16 +7,16 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.controller.Decision;
-import io.millrace.cluster.journal.MetadataCopy;
+import io.millrace.cluster.journal.MetadataBackupCodec;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore.Listed;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.tiering.backup.BackupCleanup;
-import io.millrace.tiering.backup.BackupTools;
+import io.millrace.tiering.backup.BackupContext;
 import io.millrace.tiering.backup.BundleBackups;
 import io.millrace.tiering.backup.CommittedLog;
 import io.millrace.tiering.backup.Steps;
@@ -51,9 +51,9 @@ final class Backups {
 
     private final Vertx vertx;
     private final Context control;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final ClusterView cluster;
-    private final TierTools tools;
+    private final TieringContext tools;
     private final Map<HostedPartition, LeaderBackup> leaders = new HashMap<>();
     private final BooleanSupplier bundlesSupported;
     private final BundleBackups bundles;
@@ -65,17 +65,17 @@ final class Backups {
     private boolean stopped;
 
     /** Failing backups, keyed by partition for a single log and by this object for the whole round. */
-    private final Holdups<Object> holdups;
+    private final StallTracker<Object> stallTracker;
 
     /** @param standalone whether the broker runs without a cluster, and so has no feature level to wait for */
     Backups(
             Vertx vertx,
             Context control,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             ClusterView cluster,
-            TierTools tools,
+            TieringContext tools,
             boolean standalone) {
-        BackupTools backupTools = new BackupTools(
+        BackupContext backupContext = new BackupContext(
                 tools.nodeId(),
                 tools.store(),
                 tools.store()::names,
@@ -84,14 +84,14 @@ final class Backups {
                 tools.random(),
                 tools.mayDelete());
         this.bundlesSupported = () -> standalone || cluster.level() >= ChangeKind.BACKUP_BUNDLES.number();
-        this.bundles = new BundleBackups(backupTools);
-        this.cleanup = new BackupCleanup(backupTools, bundles, tools.orphanAgeMs() / 24);
+        this.bundles = new BundleBackups(backupContext);
+        this.cleanup = new BackupCleanup(backupContext, bundles, tools.orphanAgeMs() / 24);
         this.vertx = vertx;
         this.control = control;
         this.directory = directory;
         this.cluster = cluster;
         this.tools = tools;
-        this.holdups = new Holdups<>(tools.clock());
+        this.stallTracker = new StallTracker<>(tools.clock());
         this.sweepMs = tools.clock().monotonicMs() + tools.orphanAgeMs() / 24;
     }
 
@@ -115,8 +115,8 @@ final class Backups {
             }
             vertx.setTimer(Math.max(1, intervalMs), ignored -> repeat(intervalMs));
             if (done.succeeded()) {
-                holdups.remove(this);
-            } else if (holdups.add(
+                stallTracker.remove(this);
+            } else if (stallTracker.add(
                     this, "the cluster", String.valueOf(done.cause().getMessage()))) {
                 log.warn(
                         "The backup to remote storage failed and will be retried: {}",
@@ -131,7 +131,7 @@ final class Backups {
         Set<HostedPartition> led = directory.all().stream()
                 .filter(hosted -> isKept(hosted) && isLed(image, hosted))
                 .collect(Collectors.toSet());
-        holdups.keepOnly(work -> work.equals(this) || led.contains(work));
+        stallTracker.keepOnly(work -> work.equals(this) || led.contains(work));
         boolean bundled = bundlesSupported.getAsBoolean();
         return (bundled ? inBundles(led) : oneByOne(led))
                 .compose(done -> metadata())
@@ -179,15 +179,15 @@ final class Backups {
 
     private void note(HostedPartition hosted, @Nullable Throwable failure) {
         if (failure == null) {
-            holdups.remove(hosted);
-        } else if (holdups.add(hosted, hosted.topicPartition().toString(), String.valueOf(failure.getMessage()))) {
+            stallTracker.remove(hosted);
+        } else if (stallTracker.add(hosted, hosted.topicPartition().toString(), String.valueOf(failure.getMessage()))) {
             log.warn("The backup of {} failed and will be retried: {}", hosted.topicPartition(), failure.getMessage());
         }
     }
 
     /** Returns an alert message if backups are overdue. May be called from any thread. */
     Optional<String> complaint() {
-        return holdups.complaint("Backups or deletions of old backups are failing for");
+        return stallTracker.complaint("Backups or deletions of old backups are failing for");
     }
 
     /** Compacted logs and the share group state are backed up. */
@@ -222,7 +222,7 @@ final class Backups {
         String folder = tools.store().metadata();
         String key = folder + ObjectNames.metadata(version, tools.random().nextLong());
         return tools.files()
-                .run(() -> Buffer.buffer(MetadataCopy.toBytes(state)))
+                .run(() -> Buffer.buffer(MetadataBackupCodec.toBytes(state)))
                 .compose(bytes -> tools.store().ask(store -> store.put(key, bytes)))
                 .onSuccess(written -> copiedVersion = version)
                 .compose(written -> tools.store().ask(store -> store.list(folder, "")))
@@ -246,9 +246,11 @@ final class Backups {
     private Future<Void> sweep(String from) {
         String folder = tools.store().backups();
         return tools.store().ask(store -> store.list(folder, from)).compose(page -> {
-            ClusterImage image = cluster
-                    .image(); // The image is newer than the listing, so a listed topic is either in the image or was
-                              // deleted.
+            ClusterImage image =
+                    cluster
+                            .image(); // The image is newer than the listing, so a listed topic is either in the image
+                                      // or was
+            // deleted.
             List<String> gone = page.objects().stream()
                     .map(Listed::key)
                     .filter(key -> TopicId.parse(key.substring(folder.length()).split("/", 2)[0])

@@ -1,6 +1,6 @@
 package io.millrace.tiering;
 
-import io.millrace.common.text.TextStream;
+import io.millrace.common.text.Utf8Transcoder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ final class CredentialsFile {
     }
 
     private static String text(Path file) throws IOException {
-        TextStream stream = TextStream.ofText(Optional.empty());
+        Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
         return new String(stream.next(Files.readAllBytes(file)), StandardCharsets.UTF_8)
                 + new String(stream.end(), StandardCharsets.UTF_8);
     }

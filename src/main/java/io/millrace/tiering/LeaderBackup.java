@@ -1,11 +1,11 @@
 package io.millrace.tiering;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.store.LogBackup;
 import io.millrace.store.LogBackup.Piece;
+import io.millrace.store.ObjectChecksums;
 import io.millrace.store.ObjectNames;
-import io.millrace.store.ObjectSums;
 import io.millrace.tiering.backup.BundleBackups;
 import io.millrace.tiering.backup.CommittedLog;
 import io.vertx.core.Future;
@@ -34,8 +34,8 @@ final class LeaderBackup {
     private static final int MOST_SMALL = 100;
 
     private final HostedPartition hosted;
-    private final TierKey key;
-    private final TierTools tools;
+    private final TieredPartitionId key;
+    private final TieringContext tools;
 
     /** Objects of superseded manifests, waiting to be deleted. */
     private final Set<String> over = new HashSet<>();
@@ -55,9 +55,10 @@ final class LeaderBackup {
     private long listedEnd;
     private long lastReadMs;
 
-    LeaderBackup(HostedPartition hosted, TierTools tools) {
+    LeaderBackup(HostedPartition hosted, TieringContext tools) {
         this.hosted = hosted;
-        this.key = new TierKey(hosted.topicId(), hosted.topicPartition().partition());
+        this.key =
+                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
         this.tools = tools;
     }
 
@@ -137,7 +138,7 @@ final class LeaderBackup {
                     term,
                     tools.random().nextLong(),
                     batches.length,
-                    OptionalInt.of(ObjectSums.of(batches, batches.length)));
+                    OptionalInt.of(ObjectChecksums.of(batches, batches.length)));
             String name = tools.store().backups(key) + ObjectNames.piece(piece);
             Buffer bytes = Buffer.buffer(batches);
             return tools.store().ask(store -> store.put(name, bytes)).compose(done -> {

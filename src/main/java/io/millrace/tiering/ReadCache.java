@@ -1,7 +1,7 @@
 package io.millrace.tiering;
 
 import io.millrace.common.Clock;
-import io.millrace.storage.tier.StoredChunk;
+import io.millrace.storage.tier.CachedRemoteChunk;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ReadCache {
     /** The object key and byte position at which a chunk starts. Immutable. */
     record Place(String object, long position) {}
 
-    private record Entry(Place place, StoredChunk chunk, AtomicLong usedNanos) {}
+    private record Entry(Place place, CachedRemoteChunk chunk, AtomicLong usedNanos) {}
 
     ReadCache(Clock clock, long maxBytes) {
         this.clock = clock;
@@ -43,7 +43,7 @@ final class ReadCache {
         return entries.containsKey(place);
     }
 
-    Optional<StoredChunk> find(Place place) {
+    Optional<CachedRemoteChunk> find(Place place) {
         Entry entry = entries.get(place);
         if (entry == null) {
             return Optional.empty();
@@ -53,7 +53,7 @@ final class ReadCache {
     }
 
     /** Adds a chunk. Blocks while evicted chunks are deleted. */
-    void add(Place place, StoredChunk chunk) {
+    void add(Place place, CachedRemoteChunk chunk) {
         Entry before = entries.put(place, new Entry(place, chunk, new AtomicLong(clock.nowNanos())));
         if (before != null) {
             drop(before);

@@ -1,7 +1,7 @@
 package io.millrace.tiering;
 
-import io.millrace.storage.tier.SegmentCopy;
-import io.millrace.store.SegmentTail;
+import io.millrace.storage.tier.UploadableSegment;
+import io.millrace.store.SegmentFooter;
 import io.millrace.store.StoredSegment;
 import io.millrace.store.s3.ObjectBody;
 import io.millrace.store.s3.ObjectBody.Part;
@@ -14,20 +14,20 @@ import java.util.OptionalLong;
  * The records of a local segment, prepared for upload as one object. Immutable.
  *
  * @param segment the manifest entry
- * @param body the request body, valid only while the {@link SegmentCopy} is open
+ * @param body the request body, valid only while the {@link UploadableSegment} is open
  */
 record SegmentObject(StoredSegment segment, ObjectBody body) {
-    /** Creates the object, named by the leader epoch and the random number. Call only once per {@link SegmentCopy}. */
-    static SegmentObject of(SegmentCopy copy, int term, long random) {
-        List<SegmentTail.Chunk> chunks = copy.chunks().stream()
-                .map(chunk -> new SegmentTail.Chunk(
+    /** Creates the object, named by the leader epoch and the random number. Call only once per {@link UploadableSegment}. */
+    static SegmentObject of(UploadableSegment copy, int term, long random) {
+        List<SegmentFooter.Chunk> chunks = copy.chunks().stream()
+                .map(chunk -> new SegmentFooter.Chunk(
                         chunk.baseOffset(),
                         chunk.position(),
                         chunk.sizeBytes(),
                         chunk.largestTimestampMs(),
                         OptionalInt.of(chunk.crc())))
                 .toList();
-        byte[] tail = new SegmentTail(chunks, copy.aborted(), OptionalLong.of(random)).toBytes();
+        byte[] tail = new SegmentFooter(chunks, copy.aborted(), OptionalLong.of(random)).toBytes();
         List<Part> parts = copy.sums().finish(tail).stream()
                 .map(piece -> new Part(piece.sizeBytes(), piece.crc()))
                 .toList();

@@ -1,7 +1,7 @@
 package io.millrace.tiering;
 
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.Manifest;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.StoredSegment;
@@ -24,10 +24,10 @@ final class StoreAccess implements StoreRequests {
     private final ObjectStore store;
     private final Optional<ObjectStore> hasty;
     private final Supplier<ObjectNames> names;
-    private final StoreHealth health;
-    private final StoreTrial trial;
+    private final RemoteStorageHealth health;
+    private final RemoteStorageProbe trial;
 
-    StoreAccess(ObjectStore store, Supplier<ObjectNames> names, StoreHealth health, StoreTrial trial) {
+    StoreAccess(ObjectStore store, Supplier<ObjectNames> names, RemoteStorageHealth health, RemoteStorageProbe trial) {
         this(store, Optional.empty(), names, health, trial);
     }
 
@@ -35,8 +35,8 @@ final class StoreAccess implements StoreRequests {
             ObjectStore store,
             Optional<ObjectStore> hasty,
             Supplier<ObjectNames> names,
-            StoreHealth health,
-            StoreTrial trial) {
+            RemoteStorageHealth health,
+            RemoteStorageProbe trial) {
         this.store = store;
         this.hasty = hasty;
         this.names = names;
@@ -95,12 +95,12 @@ final class StoreAccess implements StoreRequests {
         return names.get();
     }
 
-    String folder(TierKey partition) {
+    String folder(TieredPartitionId partition) {
         return names.get().folder(partition);
     }
 
     /** Returns the key prefix of a compacted log's backup. */
-    String backups(TierKey partition) {
+    String backups(TieredPartitionId partition) {
         return names.get().backups(partition);
     }
 
@@ -114,12 +114,12 @@ final class StoreAccess implements StoreRequests {
         return names.get().metadata();
     }
 
-    String key(TierKey partition, StoredSegment segment) {
+    String key(TieredPartitionId partition, StoredSegment segment) {
         return folder(partition) + ObjectNames.segment(segment);
     }
 
-    /** Reads the manifest that the {@link TierMark} refers to. */
-    Future<Manifest> list(TierKey partition, TierMark mark) {
+    /** Reads the manifest that the {@link RemoteLogRange} refers to. */
+    Future<Manifest> list(TieredPartitionId partition, RemoteLogRange mark) {
         String key = folder(partition) + ObjectNames.manifest(mark);
         return ask(open -> open.read(key, MAX_LIST_BYTES)).compose(bytes -> {
             try {

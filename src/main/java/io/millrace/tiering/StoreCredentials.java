@@ -1,6 +1,6 @@
 package io.millrace.tiering;
 
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.Secret;
 import io.millrace.config.RemoteStoreConfig;
 import io.millrace.store.s3.Credentials;
@@ -41,7 +41,7 @@ final class StoreCredentials implements Supplier<Credentials> {
                 log.warn(
                         "Failed to read the remote storage credentials from {} (remote.store.credentials.file): {}",
                         file,
-                        FileReasons.of(unreadable));
+                        FileErrorMessages.of(unreadable));
             }
         } else {
             credentials = of(environment);

@@ -1,18 +1,18 @@
 package io.millrace.tiering;
 
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Clock;
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.TimestampOffset;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.record.RecordSlice;
-import io.millrace.storage.tier.StoredChunk;
+import io.millrace.storage.tier.CachedRemoteChunk;
 import io.millrace.store.Manifest;
 import io.millrace.store.s3.StoreFailure;
-import io.millrace.tiering.Holes.Hole;
+import io.millrace.tiering.UnreadableRanges.Hole;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * Serves records that exist only in remote storage. Cached records are returned immediately. A cache miss starts one
  * download for all readers, who are notified through {@link HostedPartition#arrived}.
  *
- * <p>Thread-safe: readers query concurrent maps, which {@link ChunkLoads} fills on its own context.
+ * <p>Thread-safe: readers query concurrent maps, which {@link ChunkLoader} fills on its own context.
  */
 public final class TieredReads {
     private static final Logger log = LoggerFactory.getLogger(TieredReads.class);
@@ -50,19 +50,19 @@ public final class TieredReads {
     private static final String SLOW = "Check the object store, the network connection to it, and"
             + " remote.log.manager.fetch.max.bytes.per.second.";
 
-    private final ChunkLoads loads;
+    private final ChunkLoader loads;
     private final Vertx vertx;
     private final Context control;
     private final BlockingPool files;
 
-    private final TimeSearch times;
-    private final Holes holes;
-    private final HoleWatch watch;
+    private final RemoteTimestampSearch times;
+    private final UnreadableRanges unreadableRanges;
+    private final UnreadableRangeMonitor watch;
 
     /** The read-ahead state of each partition. */
-    private final Map<TierKey, Ahead> ahead = new ConcurrentHashMap<>();
+    private final Map<TieredPartitionId, Ahead> ahead = new ConcurrentHashMap<>();
 
-    private final Map<TierKey, Failure> failures = new ConcurrentHashMap<>();
+    private final Map<TieredPartitionId, Failure> failures = new ConcurrentHashMap<>();
 
     /**
      * The loads that readers are waiting for. Deduplicates them, because a fetch rechecks all its partitions whenever
@@ -70,9 +70,9 @@ public final class TieredReads {
      */
     private final Set<Wanted> wanted = ConcurrentHashMap.newKeySet();
 
-    private final Holdups<Wanted> waits;
+    private final StallTracker<Wanted> waits;
 
-    private record Wanted(TierKey key, long offset) {}
+    private record Wanted(TieredPartitionId key, long offset) {}
 
     private record Ahead(long nextOffset, int chunks) {}
 
@@ -109,11 +109,17 @@ public final class TieredReads {
     /** The records are unreadable, for the given reason. */
     public record Unreadable(String sentence) implements Found {}
 
-    TieredReads(ChunkLoads loads, Holes holes, Vertx vertx, Context control, BlockingPool files, Clock clock) {
-        this.waits = new Holdups<>(clock);
-        this.times = new TimeSearch(loads, files);
-        this.holes = holes;
-        this.watch = new HoleWatch(loads, holes);
+    TieredReads(
+            ChunkLoader loads,
+            UnreadableRanges unreadableRanges,
+            Vertx vertx,
+            Context control,
+            BlockingPool files,
+            Clock clock) {
+        this.waits = new StallTracker<>(clock);
+        this.times = new RemoteTimestampSearch(loads, files);
+        this.unreadableRanges = unreadableRanges;
+        this.watch = new UnreadableRangeMonitor(loads, unreadableRanges);
         this.loads = loads;
         this.vertx = vertx;
         this.control = control;
@@ -121,16 +127,16 @@ public final class TieredReads {
     }
 
     /**
-     * Reads from the batch that contains the offset, which must satisfy {@link TierMark#has}. Blocks only on local file
+     * Reads from the batch that contains the offset, which must satisfy {@link RemoteLogRange#has}. Blocks only on local file
      * I/O.
      */
-    public Found read(HostedPartition hosted, TierMark mark, long offset, int maxBytes, boolean minOneBatch) {
-        TierKey key = keyOf(hosted);
-        Optional<ChunkLoads.Loaded> loaded = loads.find(key, offset);
+    public Found read(HostedPartition hosted, RemoteLogRange mark, long offset, int maxBytes, boolean minOneBatch) {
+        TieredPartitionId key = keyOf(hosted);
+        Optional<ChunkLoader.Loaded> loaded = loads.find(key, offset);
         if (loaded.isEmpty()) {
-            Optional<Hole> hole = holes.at(hosted, offset);
+            Optional<Hole> hole = unreadableRanges.at(hosted, offset);
             if (hole.isPresent()) {
-                return new Unreadable(holes.describe(hole.get()));
+                return new Unreadable(unreadableRanges.describe(hole.get()));
             }
             Failure failure = failures.get(key);
             if (failure == null || !failure.concerns(offset)) {
@@ -139,7 +145,7 @@ public final class TieredReads {
             }
             return failure.sentence().isEmpty() ? new OnTheWay() : new Unreadable(failure.sentence());
         }
-        StoredChunk chunk = loaded.get().chunk();
+        CachedRemoteChunk chunk = loaded.get().chunk();
         Optional<RecordSlice> slice = chunk.read(offset, maxBytes, minOneBatch);
         if (slice.isEmpty()) {
             want(hosted, mark, offset); // The chunk was just evicted.
@@ -153,7 +159,8 @@ public final class TieredReads {
     }
 
     /** Prefetches for sequential readers with a growing window: one chunk, then two, then four. */
-    private void readAhead(HostedPartition hosted, TierMark mark, TierKey key, long offset, long chunkEnd) {
+    private void readAhead(
+            HostedPartition hosted, RemoteLogRange mark, TieredPartitionId key, long offset, long chunkEnd) {
         Ahead before = ahead.get(key);
         if (before != null && before.nextOffset() == chunkEnd) {
             return; // Still in the same chunk.
@@ -167,7 +174,7 @@ public final class TieredReads {
         }
     }
 
-    private void want(HostedPartition hosted, TierMark mark, long offset) {
+    private void want(HostedPartition hosted, RemoteLogRange mark, long offset) {
         Wanted what = new Wanted(keyOf(hosted), offset);
         if (wanted.add(what)) {
             control.runOnContext(ignored -> {
@@ -177,8 +184,8 @@ public final class TieredReads {
         }
     }
 
-    private void load(HostedPartition hosted, TierMark mark, long offset) {
-        TierKey key = keyOf(hosted);
+    private void load(HostedPartition hosted, RemoteLogRange mark, long offset) {
+        TieredPartitionId key = keyOf(hosted);
         loads.load(key, mark, offset).onComplete(done -> {
             Wanted what = new Wanted(key, offset);
             waits.remove(what);
@@ -187,14 +194,14 @@ public final class TieredReads {
                 failures.remove(key);
                 watch.well(hosted, offset);
                 hosted.arrived();
-            } else if (!(done.cause() instanceof ChunkLoads.BusyException)) {
+            } else if (!(done.cause() instanceof ChunkLoader.BusyException)) {
                 fail(hosted, key, offset, done.cause());
             }
         });
     }
 
     /** Prefetches in parallel to hide latency, but never queues ahead of loads that readers are waiting for. */
-    private void loadAhead(HostedPartition hosted, TierMark mark, long offset, int chunks) {
+    private void loadAhead(HostedPartition hosted, RemoteLogRange mark, long offset, int chunks) {
         if (loads.isBusy()) {
             return;
         }
@@ -208,18 +215,18 @@ public final class TieredReads {
         }
     }
 
-    private void fail(HostedPartition hosted, TierKey key, long offset, Throwable cause) {
-        if (cause instanceof UnreadableRecords what) {
+    private void fail(HostedPartition hosted, TieredPartitionId key, long offset, Throwable cause) {
+        if (cause instanceof UnreadableRecordsException what) {
             watch.found(hosted, what);
             if (what.lasting()) {
                 return;
             }
         }
-        boolean waits = cause instanceof StoreFailure || cause instanceof UnreadableRecords;
+        boolean waits = cause instanceof StoreFailure || cause instanceof UnreadableRecordsException;
         String sentence = waits
                 ? ""
                 : hosted.topicPartition() + ": this broker cannot read offset " + offset + " from remote storage: "
-                        + Quoted.ended(cause.getMessage());
+                        + EmbeddedMessage.ended(cause.getMessage());
         Failure failure = new Failure(offset, cause instanceof StoreFailure, sentence, true);
         Failure before = failures.put(key, failure);
         if (!waits && !failure.over().equals(before)) {
@@ -245,7 +252,7 @@ public final class TieredReads {
 
     /** Returns an alert message if any remote records are unreadable. */
     Optional<String> complaint() {
-        return HoleRun.complaint(holes.runs());
+        return UnreadableRange.complaint(unreadableRanges.runs());
     }
 
     /** Returns an alert message if readers have been waiting for a long time. */
@@ -255,19 +262,19 @@ public final class TieredReads {
 
     /** Returns the first offset at or after the given one that is not known to be unreadable. */
     public long readableFrom(HostedPartition hosted, long offset) {
-        return holes.readableFrom(hosted, offset);
+        return unreadableRanges.readableFrom(hosted, offset);
     }
 
     /** Returns whether the failure is permanent rather than retriable. */
     public static boolean isLasting(Throwable failure) {
-        return failure instanceof UnreadableRecords what && what.lasting();
+        return failure instanceof UnreadableRecordsException what && what.lasting();
     }
 
     /**
      * Returns the leader epoch of a remote record. The result is empty if the lookup fails or is slow, since callers
      * can do without it.
      */
-    public Future<OptionalInt> epochOf(HostedPartition hosted, TierMark mark, long offset) {
+    public Future<OptionalInt> epochOf(HostedPartition hosted, RemoteLogRange mark, long offset) {
         Promise<OptionalInt> answer = Promise.promise();
         control.runOnContext(ignored -> epochOf(keyOf(hosted), mark, offset)
                 .timeout(EPOCH_MS, TimeUnit.MILLISECONDS)
@@ -276,7 +283,7 @@ public final class TieredReads {
         return answer.future();
     }
 
-    private Future<OptionalInt> epochOf(TierKey key, TierMark mark, long offset) {
+    private Future<OptionalInt> epochOf(TieredPartitionId key, RemoteLogRange mark, long offset) {
         return loads.list(key, mark).compose(list -> {
             OptionalInt epoch = list.epochAt(offset, mark.lastEpoch());
             return epoch.isPresent()
@@ -291,7 +298,7 @@ public final class TieredReads {
      * if any.
      */
     public Future<Optional<TimestampOffset>> since(
-            HostedPartition hosted, TierMark mark, long timestampMs, long fromOffset) {
+            HostedPartition hosted, RemoteLogRange mark, long timestampMs, long fromOffset) {
         Promise<Optional<TimestampOffset>> answer = Promise.promise();
         control.runOnContext(ignored -> times.search(keyOf(hosted), mark, timestampMs, fromOffset)
                 .onFailure(cause -> note(hosted, cause))
@@ -300,13 +307,13 @@ public final class TieredReads {
     }
 
     private void note(HostedPartition hosted, Throwable cause) {
-        if (cause instanceof UnreadableRecords what) {
+        if (cause instanceof UnreadableRecordsException what) {
             watch.found(hosted, what);
         }
     }
 
     /** Returns the partition's manifest. */
-    public Future<Manifest> list(HostedPartition hosted, TierMark mark) {
+    public Future<Manifest> list(HostedPartition hosted, RemoteLogRange mark) {
         Promise<Manifest> answer = Promise.promise();
         control.runOnContext(ignored -> loads.list(keyOf(hosted), mark)
                 .onFailure(cause -> note(hosted, cause))
@@ -314,7 +321,7 @@ public final class TieredReads {
         return answer.future();
     }
 
-    static TierKey keyOf(HostedPartition hosted) {
-        return new TierKey(hosted.topicId(), hosted.topicPartition().partition());
+    static TieredPartitionId keyOf(HostedPartition hosted) {
+        return new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
     }
 }

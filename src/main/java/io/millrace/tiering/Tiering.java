@@ -1,26 +1,26 @@
 package io.millrace.tiering;
 
 import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.TierDecisions;
 import io.millrace.cluster.controller.TierProposal;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.RemoteStoreConfig;
 import io.millrace.metrics.Exposition;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.storage.tier.ChunkFiles;
 import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.ObjectStore;
-import io.millrace.store.s3.Pace;
 import io.millrace.store.s3.RequestCounts;
 import io.millrace.store.s3.RequestRate;
+import io.millrace.store.s3.TransferThrottle;
 import io.millrace.tiering.backup.Steps;
 import io.millrace.tiering.backup.TierCheck;
 import io.vertx.core.Context;
@@ -75,17 +75,17 @@ public final class Tiering {
     private final ObjectStore downloads;
     private final ObjectStore slowDownloads;
     private final StoreAccess access;
-    private final StoreHealth health;
-    private final StoreTrial trial;
+    private final RemoteStorageHealth health;
+    private final RemoteStorageProbe trial;
     private final BlockingPool files;
-    private final TierUpkeep upkeep;
-    private final CopyChecks checks;
+    private final TieringScheduler upkeep;
+    private final RemoteSegmentVerifier checks;
     private final Backups backups;
-    private final TwinWatch twins;
+    private final DuplicateBrokerDetector twins;
     private final Context control;
     private final TieredReads reads;
     private final ReadCache cache;
-    private final StoreTraffic traffic = new StoreTraffic();
+    private final RemoteTrafficMetrics traffic = new RemoteTrafficMetrics();
     private final RequestRate requests;
     private final Supplier<RemoteStoreConfig> inForce;
     private long checkTimer;
@@ -104,7 +104,7 @@ public final class Tiering {
             boolean standalone,
             ClusterView cluster,
             MetadataCommands metadata,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             Clock clock,
             RandomGenerator random,
             Path cacheDirectory,
@@ -122,8 +122,8 @@ public final class Tiering {
         this.inForce = inForce;
         this.config = inForce.get();
         this.credentials = new StoreCredentials(config, ports.environment());
-        StoreWays ways = new StoreWays(config, credentials);
-        this.health = new StoreHealth(ports.clock());
+        S3SettingsFactory ways = new S3SettingsFactory(config, credentials);
+        this.health = new RemoteStorageHealth(ports.clock());
         this.files = new BlockingPool(ports.vertx(), "millrace-tier", 4);
         this.uploads = new ObjectStore(
                 ports.vertx(),
@@ -132,7 +132,7 @@ public final class Tiering {
                         UPLOAD_ATTEMPTS,
                         pace(() -> inForce.get().copyBytesPerSecond())),
                 ports.clock());
-        Pace reading = pace(() -> inForce.get().fetchBytesPerSecond());
+        TransferThrottle reading = pace(() -> inForce.get().fetchBytesPerSecond());
         this.downloads = new ObjectStore(
                 ports.vertx(), ways.settings(READ_CONNECTIONS, READ_ATTEMPTS, reading), ports.clock(), HASTE_MS);
         this.slowDownloads = new ObjectStore(ports.vertx(), ways.settings(READ_CONNECTIONS, 1, reading), ports.clock());
@@ -140,7 +140,7 @@ public final class Tiering {
                 () -> uploads.requests().plus(downloads.requests()).plus(slowDownloads.requests()), ports.clock());
         Supplier<ObjectNames> names =
                 () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
-        this.trial = new StoreTrial(
+        this.trial = new RemoteStorageProbe(
                 uploads,
                 () -> config.prefix() + ports.cluster().image().clusterId() + "/check-" + ports.nodeId(),
                 health);
@@ -149,16 +149,17 @@ public final class Tiering {
         long share = Files.getFileStore(directory).getTotalSpace() / CACHE_SHARE;
         this.cache = new ReadCache(ports.clock(), Math.min(config.cacheBytes(), share));
         this.control = ports.control();
-        this.twins = new TwinWatch(
+        this.twins = new DuplicateBrokerDetector(
                 ports.vertx(),
                 access,
                 () -> names.get().processes(ports.nodeId()),
                 HexFormat.of().toHexDigits(ports.random().nextLong()),
                 ports.clock());
         StoreAccess forReads = new StoreAccess(slowDownloads, names, health, trial).firstOver(downloads);
-        ChunkLoads loads = new ChunkLoads(forReads, traffic, cache, files, ports.chunkFiles(), directory, control);
-        this.reads = new TieredReads(loads, new Holes(ports.clock()), ports.vertx(), control, files, ports.clock());
-        TierTools tools = new TierTools(
+        ChunkLoader loads = new ChunkLoader(forReads, traffic, cache, files, ports.chunkFiles(), directory, control);
+        this.reads = new TieredReads(
+                loads, new UnreadableRanges(ports.clock()), ports.vertx(), control, files, ports.clock());
+        TieringContext tools = new TieringContext(
                 ports.nodeId(),
                 access,
                 reads,
@@ -171,21 +172,21 @@ public final class Tiering {
                 config.orphanAgeMs(),
                 config.deletedTopicsMs(),
                 twins::alone);
-        this.checks = new CopyChecks(ports.directory(), loads, tools);
-        this.upkeep = new TierUpkeep(ports.vertx(), control, ports.directory(), ports.cluster(), tools, checks);
+        this.checks = new RemoteSegmentVerifier(ports.directory(), loads, tools);
+        this.upkeep = new TieringScheduler(ports.vertx(), control, ports.directory(), ports.cluster(), tools, checks);
         this.backups =
                 new Backups(ports.vertx(), control, ports.directory(), ports.cluster(), tools, ports.standalone());
     }
 
-    private Pace pace(LongSupplier bytesPerSecond) {
-        return new StorePace(ports.vertx(), ports.clock(), bytesPerSecond);
+    private TransferThrottle pace(LongSupplier bytesPerSecond) {
+        return new RemoteStorageThrottle(ports.vertx(), ports.clock(), bytesPerSecond);
     }
 
     /** Creates an S3 client for read-only use outside a running broker. */
     public static ObjectStore reader(
             Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
-        StoreWays ways = new StoreWays(config, new StoreCredentials(config, environment));
-        return new ObjectStore(vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, Pace.FREE), clock);
+        S3SettingsFactory ways = new S3SettingsFactory(config, new StoreCredentials(config, environment));
+        return new ObjectStore(vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, TransferThrottle.FREE), clock);
     }
 
     /** Clears the cache files of the previous run, which cannot be reused. */
@@ -240,13 +241,13 @@ public final class Tiering {
     }
 
     /** Returns the estimator of how much tiered data a config change would delete. */
-    public StoreLosses losses() {
-        return new StoreLosses(ports.directory(), access, control, files, ports.clock());
+    public RemoteRetentionEstimator losses() {
+        return new RemoteRetentionEstimator(ports.directory(), access, control, files, ports.clock());
     }
 
     /** Returns the view of upload progress by topic. */
-    public StoreStanding standing() {
-        return new StoreStanding(ports.directory(), health, upkeep.holdups(), requests, ports.clock());
+    public UploadStatus standing() {
+        return new UploadStatus(ports.directory(), health, upkeep.holdups(), requests, ports.clock());
     }
 
     /**
@@ -261,7 +262,7 @@ public final class Tiering {
         return result.future();
     }
 
-    public StoreHealth health() {
+    public RemoteStorageHealth health() {
         return health;
     }
 
@@ -314,12 +315,12 @@ public final class Tiering {
     /** Advances the remote log start offset of a partition that this broker leads. The objects are deleted later. */
     public static Future<Outcome<Boolean>> deleteBefore(
             MetadataCommands metadata, int nodeId, HostedPartition hosted, long offset) {
-        Optional<TierMark> mark = hosted.tier();
+        Optional<RemoteLogRange> mark = hosted.tier();
         if (mark.isEmpty() || mark.get().startOffset() >= offset) {
             return Future.succeededFuture(Outcome.done(true));
         }
         return metadata.submit(state -> {
-                    Optional<TierMark> now = state.image()
+                    Optional<RemoteLogRange> now = state.image()
                             .tier(hosted.topicId(), hosted.topicPartition().partition());
                     return now.isEmpty()
                             ? new Decision<>(List.of(), true)

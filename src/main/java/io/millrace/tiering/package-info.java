@@ -3,12 +3,12 @@
  * replica can read them.
  *
  * <pre>
- *   TierUpkeep ─► LeaderCopies ─ SegmentCopy ─► ObjectStore   uploads the segments, then the manifest
+ *   TieringScheduler ─► SegmentUploadTask ─ UploadableSegment ─► ObjectStore   uploads the segments, then the manifest
  *                      └─ TierProposal ─► cluster metadata    commits the manifest; local segments may then be deleted
  *   FetchPass  ─► TieredReads ─ ReadCache ◄── ObjectStore     caches chunks as files and serves fetches from them
  * </pre>
  *
- * <p>{@code store.TierLedger} defines the safety rules. May use partition, partition.waiting, cluster,
+ * <p>{@code store.ManifestTracker} defines the safety rules. May use partition, partition.waiting, cluster,
  * cluster.controller, cluster.journal, cluster.runtime, tiering.backup, store, store.s3, storage, storage.tier, record,
  * metrics, security.keys, config and common.
  */

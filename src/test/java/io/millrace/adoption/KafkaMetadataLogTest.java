@@ -186,7 +186,8 @@ class KafkaMetadataLogTest {
         ClusterImage before = image(5, 5);
         KafkaMetadataLog metadata = KafkaMetadataLog.in(home).orElseThrow();
 
-        TermsForKafka terms = TermsForKafka.between(metadata, Set.of(new TopicId(1, 1)), before, image(7, 5))
+        KafkaLeaderEpochWriter terms = KafkaLeaderEpochWriter.between(
+                        metadata, Set.of(new TopicId(1, 1)), before, image(7, 5))
                 .orElseThrow();
         terms.write();
 
@@ -194,7 +195,7 @@ class KafkaMetadataLogTest {
         assertThat(metadata.read().topics().get(0).partitions())
                 .extracting(PartitionRegistration::leaderEpoch)
                 .containsExactly(6, 4);
-        assertThat(TermsForKafka.between(metadata, Set.of(new TopicId(1, 1)), before, before))
+        assertThat(KafkaLeaderEpochWriter.between(metadata, Set.of(new TopicId(1, 1)), before, before))
                 .isEmpty();
     }
 

@@ -2,7 +2,7 @@ package io.millrace.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 

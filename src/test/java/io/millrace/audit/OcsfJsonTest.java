@@ -22,11 +22,12 @@ class OcsfJsonTest {
                 new AuditedApi(AuditKind.ADMIN, activity, "Api", Operation.ALTER, ResourceKind.CLUSTER, "user");
         AuditedCaller who =
                 new AuditedCaller(new Caller("User:ann", "10.0.0.1", Set.of("ops")), "SASL_SSL", true, "tool");
-        Deed deed = new Deed(api, "User:bob", "allow read on topic orders", Ending.DONE);
+        AuditAction auditAction = new AuditAction(api, "User:bob", "allow read on topic orders", AuditOutcome.DONE);
 
         JsonNode event = new JsonMapper()
                 .readTree(new OcsfJson(1, "1.0")
-                        .write(new AuditEvent("1-1", who, deed, "17", "super.users", Span.once(1_797_000_000_000L))));
+                        .write(new AuditEvent(
+                                "1-1", who, auditAction, "17", "super.users", Span.once(1_797_000_000_000L))));
 
         assertThat(OcsfFields.complaints(event)).isEmpty();
     }

@@ -8,8 +8,8 @@ import io.millrace.schema.SchemaText;
 import io.millrace.schema.SchemaType;
 import io.millrace.schema.WireFormat;
 import io.millrace.schema.format.SchemaFormats;
-import io.millrace.table.NewFiles;
-import io.millrace.table.NewFiles.NewFile;
+import io.millrace.table.DataFileFactory;
+import io.millrace.table.DataFileFactory.NewFile;
 import io.millrace.table.TableColumns;
 import io.millrace.table.rows.RangeTranslation.Translated;
 import io.millrace.table.rows.RangeTranslator;
@@ -78,7 +78,7 @@ public final class TableLoad {
 
     private static void run(SchemaType type, ParsedSchema schema, List<ByteBuffer> records, int count)
             throws IOException {
-        NewFiles files = () -> new NewFile("file", OutputStream.nullOutputStream());
+        DataFileFactory files = () -> new NewFile("file", OutputStream.nullOutputStream());
         long bytes = 0;
         long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         Translated translated;

@@ -5,9 +5,9 @@ import io.millrace.common.SystemClock;
 import io.millrace.store.s3.Checksums;
 import io.millrace.store.s3.Credentials;
 import io.millrace.store.s3.ObjectStore;
-import io.millrace.store.s3.Pace;
 import io.millrace.store.s3.StoreAddress;
 import io.millrace.store.s3.StoreSettings;
+import io.millrace.store.s3.TransferThrottle;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;
@@ -180,7 +180,7 @@ public final class TierRate {
                 StoreSettings.PART_BYTES,
                 1,
                 1,
-                Pace.FREE,
+                TransferThrottle.FREE,
                 Optional.empty());
         ObjectStore store = new ObjectStore(vertx, settings, SystemClock.INSTANCE);
         byte[] chunk = new byte[CHUNK_BYTES];

@@ -2,7 +2,7 @@ package io.millrace.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cli.acl.AclRules;
+import io.millrace.cli.acl.AclConversions;
 import io.millrace.cli.terminal.CapturedConsole;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.SystemClock;
@@ -147,7 +147,7 @@ class MistakesOnTheCommandLineTest {
     void takesAwayWhatANameWithABlankHas() throws Exception {
         HttpProbe http = node.http();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap()))) {
-            AclBinding member = AclRules.of(new RoleMember("keeper ", "User: ann").asRule());
+            AclBinding member = AclConversions.of(new RoleMember("keeper ", "User: ann").asRule());
             admin.createAcls(List.of(member)).all().get();
         }
         assertThat(http.send(

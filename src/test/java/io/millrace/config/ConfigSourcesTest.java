@@ -174,11 +174,11 @@ class ConfigSourcesTest {
         Path file = write("ssl.keystore.password=marked\nssl.key.password=\nnode.id=1\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
 
-        assertThat(OpenPasswords.remark(file).orElseThrow())
+        assertThat(ExposedPasswordCheck.remark(file).orElseThrow())
                 .contains("secrets (ssl.keystore.password)")
                 .doesNotContain("marked");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
-        assertThat(OpenPasswords.remark(file)).isEmpty();
+        assertThat(ExposedPasswordCheck.remark(file)).isEmpty();
     }
 
     @Test

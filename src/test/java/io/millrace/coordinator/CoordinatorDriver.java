@@ -2,8 +2,8 @@ package io.millrace.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -66,11 +66,11 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
             return granted().orElseThrow(() -> new AssertionError("not granted: " + outcome));
         }
 
-        public Refusal.Reason refusal() {
+        public OperationError.Reason refusal() {
             return refused().orElseThrow(() -> new AssertionError("not refused: " + outcome));
         }
 
-        public Optional<Refusal.Reason> refused() {
+        public Optional<OperationError.Reason> refused() {
             return outcome instanceof Outcome.Refused<R> refused
                     ? Optional.of(refused.refusal().reason())
                     : Optional.empty();
@@ -125,7 +125,7 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
     /** The coordinator dies: what it owes is refused, and another one replays the log. */
     public final void failOver() {
         for (Pending<?> pending : open) {
-            pending.answer(Outcome.refused(Refusal.Reason.NOT_COORDINATOR, "gone"));
+            pending.answer(Outcome.refused(OperationError.Reason.NOT_COORDINATOR, "gone"));
         }
         open.clear();
         timers.clear();
@@ -145,9 +145,9 @@ public class CoordinatorDriver<E, M extends Coordinator<E>> {
     private void take(Decision<E> decision) {
         log.addAll(decision.events());
         effects.addAll(decision.effects());
-        for (Answer<?> answer : decision.answers()) {
-            Pending<?> pending = (Pending<?>) answer.to();
-            pending.answer(answer.outcome());
+        for (CommandResponse<?> commandResponse : decision.answers()) {
+            Pending<?> pending = (Pending<?>) commandResponse.to();
+            pending.answer(commandResponse.outcome());
             assertThat(open.remove(pending)).as("an open token").isTrue();
         }
         for (TimerChange change : decision.timers()) {

@@ -4,8 +4,8 @@ import io.millrace.fault.clock.ClockShift;
 import io.millrace.fault.history.ReplicaComparison;
 import io.millrace.fault.history.Violation;
 import io.millrace.fault.power.VolatileDisk;
-import io.millrace.security.keys.AuthorityFile;
 import io.millrace.security.keys.CertificateAuthority;
+import io.millrace.security.keys.ClusterCaFile;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
@@ -95,7 +95,7 @@ final class FaultCluster implements AutoCloseable {
         }
         Map<String, String> settings = new TreeMap<>(SETTINGS);
         if (size > 1) {
-            Files.writeString(authority(), AuthorityFile.create(Instant.now()).secretPem());
+            Files.writeString(authority(), ClusterCaFile.create(Instant.now()).secretPem());
             settings.put("cluster.ca", authority().toString());
         }
         this.nodes = new FatJarCluster(home, places, settings);
@@ -135,8 +135,8 @@ final class FaultCluster implements AutoCloseable {
     /** Takes the next step to a new key of the cluster; nodes hear of it when they start. */
     void renewAuthority() throws IOException, UnusableKeysException {
         String pem = Files.readString(authority());
-        AuthorityFile present =
-                new AuthorityFile(CertificateAuthority.read(authority().toString(), pem));
+        ClusterCaFile present =
+                new ClusterCaFile(CertificateAuthority.read(authority().toString(), pem));
         Files.writeString(authority(), present.next(Instant.now()).file().secretPem());
     }
 

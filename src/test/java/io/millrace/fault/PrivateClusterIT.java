@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.fault.history.Verdict;
 import io.millrace.fault.history.Violation.Kind;
-import io.millrace.security.keys.AuthorityFile;
+import io.millrace.security.keys.ClusterCaFile;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.FatJarNode;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ class PrivateClusterIT {
     @Test
     void aRunningClusterBecomesPrivateNodeByNodeAndLosesNothing(@TempDir Path home) throws Exception {
         Path authority = home.resolve("cluster-ca.pem");
-        Files.writeString(authority, AuthorityFile.create(Instant.now()).secretPem());
+        Files.writeString(authority, ClusterCaFile.create(Instant.now()).secretPem());
         try (FatJarCluster nodes = new FatJarCluster(home, NODES, Map.of())) {
             nodes.start(1, 2, 3);
             nodes.createTopics(new NewTopic(TOPIC, NODES, (short) NODES).configs(Map.of("min.insync.replicas", "2")));

@@ -3,7 +3,7 @@ package io.millrace.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.fault.SequencedLoad.Kind;
-import io.millrace.security.keys.AuthorityFile;
+import io.millrace.security.keys.ClusterCaFile;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;
@@ -120,7 +120,7 @@ class TieringFaultIT {
     private static Map<String, String> settings(Path home, String store) throws IOException {
         Map<String, String> settings = new HashMap<>(StoreServer.settings(store));
         Path authority = home.resolve("cluster-ca.pem");
-        Files.writeString(authority, AuthorityFile.create(Instant.now()).secretPem());
+        Files.writeString(authority, ClusterCaFile.create(Instant.now()).secretPem());
         settings.put("cluster.ca", authority.toString());
         settings.put("remote.log.manager.task.interval.ms", "200");
         settings.put("remote.delete.delay.ms", "1000");

@@ -1,7 +1,7 @@
 package io.millrace.fault;
 
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.journal.JournalClusterStore;
+import io.millrace.cluster.journal.StandaloneClusterStore;
 import io.millrace.fault.power.AfterTheCut;
 import io.millrace.fault.power.DiskDiary;
 import io.millrace.storage.directory.LogDirectory;
@@ -44,7 +44,7 @@ final class UnknownLogs {
     }
 
     private static List<String> in(Path left) throws IOException {
-        try (JournalClusterStore store = JournalClusterStore.open(left, 1);
+        try (StandaloneClusterStore store = StandaloneClusterStore.open(left, 1);
                 Stream<Path> names = Files.list(left)) {
             ClusterState state = store.state();
             return names.filter(Files::isDirectory)

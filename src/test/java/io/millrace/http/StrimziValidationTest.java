@@ -17,7 +17,11 @@ import org.junit.jupiter.api.Test;
 
 class StrimziValidationTest {
     private static final Route ROUTE = RouteTable.builder()
-            .post("/things", Needs.NOTHING, request -> Future.succeededFuture(ApiReply.noContent()), "async")
+            .post(
+                    "/things",
+                    RequiredPermissions.NOTHING,
+                    request -> Future.succeededFuture(ApiReply.noContent()),
+                    "async")
             .takes(object().needs("name", text())
                     .with("count", number())
                     .with("on", flag())
@@ -28,8 +32,8 @@ class StrimziValidationTest {
 
     private static List<String> complaints(String body, Map<String, String> query) {
         ApiRequest request = new ApiRequest(HttpMethod.POST, "/things", Map.of(), query, Map.of(), Buffer.buffer(body));
-        RequestRefused refused =
-                catchThrowableOfType(RequestRefused.class, () -> StrimziValidation.check(ROUTE, request));
+        RequestRejectedException refused =
+                catchThrowableOfType(RequestRejectedException.class, () -> StrimziValidation.check(ROUTE, request));
         return refused == null ? List.of() : refused.problem().inStrimzi();
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.millrace.schema.SchemaType;
 import io.millrace.schema.WireFormat;
 import io.millrace.table.DataFile;
-import io.millrace.table.NewFiles;
+import io.millrace.table.DataFileFactory;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.TableFile;
 import io.millrace.table.merge.FileMerge;
@@ -192,7 +192,7 @@ class TableMergeIT {
                         false,
                         (name, position, length) -> ByteBuffer.wrap(Files.readAllBytes(Path.of(name)))
                                 .slice((int) position, length),
-                        () -> new NewFiles.NewFile(path.toString(), Files.newOutputStream(path)))
+                        () -> new DataFileFactory.NewFile(path.toString(), Files.newOutputStream(path)))
                 .output()
                 .get(0);
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OpenLinksTest {
     private static final MirrorSources UNUSABLE = (link, terms) -> {
-        throw new SourceTrouble("This test has no source.");
+        throw new MirrorSourceException("This test has no source.");
     };
 
     private static final MetadataCommands READ_ONLY = new MetadataCommands() {

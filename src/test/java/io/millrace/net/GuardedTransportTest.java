@@ -3,8 +3,8 @@ package io.millrace.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.SocketReasons;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.common.SocketErrorMessages;
+import io.millrace.security.tls.SocketPurpose;
 import io.millrace.testkit.SocketKind;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollChannelOption;
@@ -37,9 +37,9 @@ class GuardedTransportTest {
     @Test
     void nativeSocketsDoNotTakeTheirUseForATimeout() {
         NetServerOptions port = new NetServerOptions();
-        port.setTcpUserTimeout(SocketUse.BETWEEN_NODES.userTimeout());
+        port.setTcpUserTimeout(SocketPurpose.BETWEEN_NODES.userTimeout());
         NetClientOptions client = new NetClientOptions();
-        client.setTcpUserTimeout(SocketUse.BETWEEN_NODES.userTimeout());
+        client.setTcpUserTimeout(SocketPurpose.BETWEEN_NODES.userTimeout());
         Promise<NetSocket> accepted = Promise.promise();
         int number = vertx.createNetServer(port)
                 .connectHandler(accepted::complete)
@@ -72,7 +72,7 @@ class GuardedTransportTest {
                             .connectHandler(NetSocket::close)
                             .listen(taken, "127.0.0.1")
                             .await())
-                    .extracting(SocketReasons::of)
+                    .extracting(SocketErrorMessages::of)
                     .isEqualTo("Address already in use");
         } finally {
             another.close().await();

@@ -16,9 +16,9 @@ import io.millrace.metrics.RequestMeters;
 import io.millrace.protocol.SliceRecords;
 import io.millrace.quota.ClientQuotas;
 import io.millrace.quota.QuotaEntity;
+import io.millrace.quota.QuotaEntityType;
 import io.millrace.quota.QuotaKind;
 import io.millrace.quota.QuotaMeters;
-import io.millrace.quota.QuotaSubject;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.CountingAllocator;
 import io.millrace.testkit.FakeSlice;
@@ -500,7 +500,7 @@ class KafkaServerTest {
     @Test
     void aClientBeyondItsQuotaIsToldToWaitAndNotReadUntilThen() {
         quotas = ClientQuotas.NONE.with(
-                new QuotaEntity(Map.of(QuotaSubject.USER, Optional.of("ANONYMOUS"))),
+                new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.of("ANONYMOUS"))),
                 Map.of(QuotaKind.PRODUCED_BYTES, 1.0, QuotaKind.FETCHED_BYTES, 1_000_000.0));
         WireClient client = connect();
         WireClient neighbour = connect();

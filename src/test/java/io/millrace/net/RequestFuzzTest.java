@@ -15,10 +15,10 @@ import io.millrace.metrics.RequestMeters;
 import io.millrace.protocol.DecodedRequest;
 import io.millrace.protocol.EncodedResponse;
 import io.millrace.protocol.ResponseEncoder;
-import io.millrace.security.access.AccessControl;
 import io.millrace.security.access.AccessPolicy;
-import io.millrace.security.access.AccessRule;
-import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
@@ -208,10 +208,10 @@ class RequestFuzzTest {
     /** Names and ids that are refused, each by itself, must not cost more the more of them there are. */
     @Test
     void manyNamesOfSomebodyWithoutRightsHoldNobodyUp() {
-        AccessRules rules = AccessRules.NONE.with(
-                List.of(mayRead("User:other", "orders", false), mayRead("User:other", "some", true)));
+        AclSet rules =
+                AclSet.NONE.with(List.of(mayRead("User:other", "orders", false), mayRead("User:other", "some", true)));
         ApiTable guarded = apis.controlledBy(
-                new AccessControl(Optional.of(new AccessPolicy(Set.of("User:root"), false)), () -> rules));
+                new AclAuthorizer(Optional.of(new AccessPolicy(Set.of("User:root"), false)), () -> rules));
         RequestDispatch strict = new RequestDispatch(
                 guarded, new ResponseEncoder(allocator), new RequestMeters(List.of()), SystemClock.INSTANCE);
         for (ApiTable.Entry entry : guarded.entries()) {
@@ -225,8 +225,8 @@ class RequestFuzzTest {
         }
     }
 
-    private static AccessRule mayRead(String principal, String topic, boolean prefixed) {
-        return new AccessRule(
+    private static AclEntry mayRead(String principal, String topic, boolean prefixed) {
+        return new AclEntry(
                 new ResourcePattern(ResourceKind.TOPIC, topic, prefixed), principal, "*", Operation.READ, true);
     }
 
@@ -297,7 +297,8 @@ class RequestFuzzTest {
             bytes.release();
             return Optional.empty();
         }
-        Exchange exchange = new Exchange(new Login(peer, false), (DecodedRequest.Request) decoded, bytes, 0);
+        Exchange exchange =
+                new Exchange(new ConnectionAuthenticator(peer, false), (DecodedRequest.Request) decoded, bytes, 0);
         AtomicReference<Exchange> finished = new AtomicReference<>();
         dispatch.handle(exchange, Runnable::run, finished::set);
         assertThat(finished.get()).as("finished").isSameAs(exchange);

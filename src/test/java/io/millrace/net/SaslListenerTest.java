@@ -47,7 +47,7 @@ class SaslListenerTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final ManualClock clock = new ManualClock(0);
-    private Optional<LoginPolicy> policy = Optional.empty();
+    private Optional<SaslPolicy> policy = Optional.empty();
     private volatile Users users = Users.NONE.with("ann", password("secret")).with("bob", password("secret"));
     private int port;
 
@@ -60,7 +60,7 @@ class SaslListenerTest {
         BrokerConfig config = BrokerConfig.defaults()
                 .with("connections.max.reauth.ms", Integer.toString(LIFETIME_MS))
                 .with("connection.failed.authentication.delay.ms", "1");
-        policy = Optional.of(new LoginPolicy(
+        policy = Optional.of(new SaslPolicy(
                 config.of(LISTENER), LISTENER, () -> users, TokenDirectory.NONE, Optional.empty(), clock));
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, () -> ClusterState.empty(1).image(), 1);
@@ -68,7 +68,7 @@ class SaslListenerTest {
                 Future.succeededFuture(new MetadataResponseData().setClusterId(context.principal()));
         KafkaServerVerticle server = new KafkaServerVerticle(new KafkaEndpoint(
                 List.of(LISTENER),
-                Map.of(LISTENER.name(), new Gate(Optional.empty(), policy)),
+                Map.of(LISTENER.name(), new ListenerSecurity(Optional.empty(), policy)),
                 apis.add(ApiKeys.METADATA, 0, 13, who).build(),
                 new ConnectionLimits(1 << 20, 1 << 20, 1 << 20, 0, 60_000, 50, 0, 0),
                 TestNetwork.memory(),

@@ -21,7 +21,7 @@ import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.KeySource;
 import io.millrace.security.keys.KeyStores;
 import io.millrace.security.keys.PrincipalMapping;
-import io.millrace.security.tls.ClientCertificates;
+import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.LoadedKeys;
 import io.millrace.security.tls.TlsSettings;
 import io.millrace.testkit.FakeSlice;
@@ -61,16 +61,16 @@ class TlsListenerTest {
         vertx.close().await();
     }
 
-    private int start(ClientCertificates clients, TlsPort... made) throws Exception {
+    private int start(ClientAuthMode clients, TlsPort... made) throws Exception {
         return start(10_000, clients, made);
     }
 
-    private int start(int timeoutMs, ClientCertificates clients, TlsPort... made) throws Exception {
+    private int start(int timeoutMs, ClientAuthMode clients, TlsPort... made) throws Exception {
         TlsPort tls = made.length > 0 ? made[0] : new TlsPort(settings(clients), keys("node"));
         ConnectionLimits limits = new ConnectionLimits(1 << 20, 1 << 20, 16 << 20, 0, timeoutMs, 50, 0, 0);
         KafkaServerVerticle server = new KafkaServerVerticle(new KafkaEndpoint(
                 List.of(new Listener("SSL", "127.0.0.1", 0)),
-                Map.of("SSL", new Gate(Optional.of(tls), Optional.empty())),
+                Map.of("SSL", new ListenerSecurity(Optional.of(tls), Optional.empty())),
                 apis(),
                 limits,
                 TestNetwork.memory(),
@@ -108,7 +108,7 @@ class TlsListenerTest {
         return bytes;
     }
 
-    private static TlsSettings settings(ClientCertificates clients) {
+    private static TlsSettings settings(ClientAuthMode clients) {
         KeySource none = new KeySource("", "", "", Secret.NONE, Secret.NONE, Secret.NONE, "");
         return new TlsSettings(
                 none,
@@ -147,7 +147,7 @@ class TlsListenerTest {
 
     @Test
     void knowsClientsByTheirCertificatesAlsoInResumedSessions() throws Exception {
-        int port = start(ClientCertificates.REQUESTED);
+        int port = start(ClientAuthMode.REQUESTED);
         SSLContext ann = client(AUTHORITY.issue("Ann", List.of(), NOW, YEAR));
 
         for (int connection = 0; connection < 3; connection++) {
@@ -162,7 +162,7 @@ class TlsListenerTest {
 
     @Test
     void recordsArriveWhole() throws Exception {
-        int port = start(ClientCertificates.NONE);
+        int port = start(ClientAuthMode.NONE);
         try (WireClient client = connect(client(), port)) {
             client.send(ApiKeys.FETCH, 11, 1, new FetchRequestData());
 
@@ -175,12 +175,12 @@ class TlsListenerTest {
 
     @Test
     void newKeysAreForNewConnectionsAndDisturbNobody() throws Exception {
-        TlsPort tls = new TlsPort(settings(ClientCertificates.NONE), keys("before"));
-        int port = start(ClientCertificates.NONE, tls);
+        TlsPort tls = new TlsPort(settings(ClientAuthMode.NONE), keys("before"));
+        int port = start(ClientAuthMode.NONE, tls);
         try (WireClient early = connect(client(), port)) {
             who(early);
 
-            tls.renew(settings(ClientCertificates.NONE), keys("after"));
+            tls.renew(settings(ClientAuthMode.NONE), keys("after"));
 
             assertThat(who(early)).isEqualTo("User:ANONYMOUS");
             try (SSLSocket late = (SSLSocket) client().getSocketFactory().createSocket("127.0.0.1", port)) {
@@ -192,7 +192,7 @@ class TlsListenerTest {
 
     @Test
     void clientsHearWhyTheirCertificateIsRefused() throws Exception {
-        int port = start(ClientCertificates.REQUIRED);
+        int port = start(ClientAuthMode.REQUIRED);
         Instant longAgo = NOW.minus(Duration.ofDays(50));
         Identity expired = AUTHORITY.issue("old", List.of(), longAgo, Duration.ofDays(10));
 
@@ -217,7 +217,7 @@ class TlsListenerTest {
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
-        try (WireClient silent = new WireClient(start(100, ClientCertificates.NONE))) {
+        try (WireClient silent = new WireClient(start(100, ClientAuthMode.NONE))) {
             assertThat(silent.isClosedByServer()).isTrue();
         } finally {
             logger.detachAppender(lines);
@@ -232,7 +232,7 @@ class TlsListenerTest {
 
     @Test
     void plainTextIsNotAnswered() throws Exception {
-        int port = start(ClientCertificates.NONE);
+        int port = start(ClientAuthMode.NONE);
         try (WireClient plain = new WireClient(port)) {
             plain.send(ApiKeys.METADATA, 9, 1, new MetadataRequestData());
 

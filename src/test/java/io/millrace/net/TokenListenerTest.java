@@ -14,7 +14,7 @@ import io.millrace.config.PortConfig;
 import io.millrace.metrics.RequestMeters;
 import io.millrace.quota.ClientQuotas;
 import io.millrace.quota.QuotaMeters;
-import io.millrace.security.issuer.Issuers;
+import io.millrace.security.issuer.IdentityProviders;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
 import io.millrace.testkit.Await;
@@ -51,7 +51,7 @@ class TokenListenerTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final ManualClock clock = new ManualClock(Mint.NOW_S * 1000);
-    private final Issuers issuers = new Issuers(clock);
+    private final IdentityProviders identityProviders = new IdentityProviders(clock);
     private Path keys = Path.of("");
     private int port;
 
@@ -65,16 +65,16 @@ class TokenListenerTest {
                 .with("sasl.oauthbearer.expected.audience", Mint.AUDIENCE)
                 .with("connection.failed.authentication.delay.ms", "1");
         PortConfig own = config.of(LISTENER);
-        LoginPolicy policy =
-                new LoginPolicy(own, LISTENER, () -> Users.NONE, TokenDirectory.NONE, issuers.of(own), clock);
-        issuers.start(vertx);
+        SaslPolicy policy =
+                new SaslPolicy(own, LISTENER, () -> Users.NONE, TokenDirectory.NONE, identityProviders.of(own), clock);
+        identityProviders.start(vertx);
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, () -> ClusterState.empty(1).image(), 1);
         ApiHandler<MetadataRequestData, MetadataResponseData> who = (context, request) ->
                 Future.succeededFuture(new MetadataResponseData().setClusterId(context.principal()));
         KafkaServerVerticle server = new KafkaServerVerticle(new KafkaEndpoint(
                 List.of(LISTENER),
-                Map.of(LISTENER.name(), new Gate(Optional.empty(), Optional.of(policy))),
+                Map.of(LISTENER.name(), new ListenerSecurity(Optional.empty(), Optional.of(policy))),
                 apis.add(ApiKeys.METADATA, 0, 13, who).build(),
                 new ConnectionLimits(1 << 20, 1 << 20, 1 << 20, 0, 60_000, 50, 0, 0),
                 TestNetwork.memory(),
@@ -156,13 +156,15 @@ class TokenListenerTest {
     @Test
     void aLoginWaitsForKeysThatAreNewOrMissing() throws Exception {
         Mint rotated = Mint.named("k2");
-        Await.until("the issuer is missed", () -> issuers.troubles().toString().contains("does not exist"));
+        Await.until(
+                "the issuer is missed",
+                () -> identityProviders.troubles().toString().contains("does not exist"));
         tell(MINT);
         try (WireClient client = new WireClient(port);
                 WireClient later = new WireClient(port)) {
             assertThat(new String(logIn(client, MINT.sign(Mint.good())).authBytes(), UTF_8))
                     .isEmpty();
-            assertThat(issuers.troubles()).isEmpty();
+            assertThat(identityProviders.troubles()).isEmpty();
 
             tell(rotated);
             clock.advanceMs(10_000);

@@ -7,7 +7,7 @@ import io.millrace.common.SystemClock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.Endpoint;
-import io.millrace.http.Needs;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -53,7 +53,7 @@ class RouteRightsTest {
 
         assertThatThrownBy(() -> routes.get(
                         "/admin/things/{thing}",
-                        Needs.onTopic(Operation.READ),
+                        RequiredPermissions.onTopic(Operation.READ),
                         request -> Future.succeededFuture(ApiReply.noContent())))
                 .hasMessageContaining("GET /admin/things/{thing}")
                 .hasRootCauseMessage("the route has no path parameter {topic}, only [thing]");
@@ -61,7 +61,8 @@ class RouteRightsTest {
 
     private static String line(Endpoint endpoint) {
         String needed = endpoint.rights().stream()
-                .map(right -> right.operation() + " " + right.kind() + (right.masked() ? " (or masked)" : ""))
+                .map(routePermission -> routePermission.operation() + " " + routePermission.kind()
+                        + (routePermission.masked() ? " (or masked)" : ""))
                 .collect(Collectors.joining(", "));
         return endpoint.path() + " " + endpoint.method() + ": "
                 + (needed.isEmpty() ? "nothing that its path tells" : needed);

@@ -12,8 +12,8 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.metrics.FlushMeter;
 import io.millrace.partition.flush.Flusher;
-import io.millrace.partition.role.LeaderAnswer;
-import io.millrace.partition.role.Term;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordBatchBuilder;
@@ -63,7 +63,7 @@ class MirrorWriterTest {
                 log,
                 new QueueBudget(10, 1 << 20),
                 owner,
-                new Term(
+                new PartitionLeadership(
                         1, new PartitionRegistration(0, 1, TERM, 0, List.of(1), List.of(1)), Optional.of("west:9092")));
     }
 
@@ -92,7 +92,7 @@ class MirrorWriterTest {
     }
 
     private Outcome<Boolean> records(ByteBuffer records) {
-        return await(hosted.mirror(context, new LeaderAnswer.Records(point(), 100, 0, records)));
+        return await(hosted.mirror(context, new LeaderFetchResult.Records(point(), 100, 0, records)));
     }
 
     private AppendOutcome produce() {
@@ -138,7 +138,7 @@ class MirrorWriterTest {
         records(batch(1, 3));
         records(batch(2, 3));
 
-        Outcome<Boolean> cut = await(hosted.mirror(context, new LeaderAnswer.Diverging(point(), 2, 1)));
+        Outcome<Boolean> cut = await(hosted.mirror(context, new LeaderFetchResult.Diverging(point(), 2, 1)));
 
         assertThat(cut).isEqualTo(Outcome.done(true));
         assertThat(point()).isEqualTo(new FetchPoint(TERM, 1, 2));
@@ -152,7 +152,7 @@ class MirrorWriterTest {
     /** Kafka Streams deletes what it has read of its own topics, up to any offset. */
     @Test
     void beginsInTheMiddleOfABatchWhereTheSourceDoes() {
-        await(hosted.mirror(context, new LeaderAnswer.OutOfRange(point(), 50, 60)));
+        await(hosted.mirror(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
         RecordBatchBuilder ten = RecordBatchBuilder.plain().baseOffset(45).leaderEpoch(3);
         for (int record = 0; record < 10; record++) {
             ten.append(1, null, ByteBuffer.wrap(new byte[] {1}));
@@ -169,7 +169,7 @@ class MirrorWriterTest {
     void beginsAnewWhereTheSourceBeginsNow() {
         records(batch(0, 2));
 
-        await(hosted.mirror(context, new LeaderAnswer.OutOfRange(point(), 50, 60)));
+        await(hosted.mirror(context, new LeaderFetchResult.OutOfRange(point(), 50, 60)));
 
         assertThat(log.logStartOffset()).isEqualTo(50);
         assertThat(point().fetchOffset()).isEqualTo(50);

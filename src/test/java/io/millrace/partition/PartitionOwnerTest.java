@@ -11,7 +11,7 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.metrics.FlushMeter;
 import io.millrace.partition.flush.Flusher;
-import io.millrace.partition.role.Term;
+import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.record.RecordBatchBuilder;
 import io.millrace.storage.AppendOutcome;
@@ -57,7 +57,7 @@ class PartitionOwnerTest {
                 log,
                 new QueueBudget(10, 1 << 20),
                 owner,
-                new Term(1, new PartitionRegistration(0, 1, 0, 0, List.of(1), List.of(1))));
+                new PartitionLeadership(1, new PartitionRegistration(0, 1, 0, 0, List.of(1), List.of(1))));
     }
 
     @AfterEach

@@ -2,7 +2,7 @@ package io.millrace.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.storage.AppendOutcome;
 import io.millrace.storage.LogPosition;
 import io.vertx.core.Context;
@@ -18,7 +18,7 @@ class PendingAppendsTest {
     private static final Vertx VERTX = Vertx.vertx();
     private static final Context CALLER = VERTX.getOrCreateContext();
     private static final AppendOutcome LATE =
-            new AppendOutcome.Refused(new Refusal(Refusal.Reason.TIMED_OUT, "late"), 0);
+            new AppendOutcome.Refused(new OperationError(OperationError.Reason.TIMED_OUT, "late"), 0);
 
     private final PendingAppends pending = new PendingAppends();
     private final List<Integer> settledSlots = new ArrayList<>();

@@ -2,8 +2,8 @@ package io.millrace.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -190,7 +190,7 @@ class EventBusPeerCallsTest {
         Promise<Outcome<String>> answer = Promise.promise();
         await(answering.serve(ECHO, question -> answer.future()));
         List<Future<Outcome<String>>> calls = new ArrayList<>();
-        for (int i = 0; i < PeerLane.MAX_CALLS; i++) {
+        for (int i = 0; i < InFlightPeerCalls.MAX_CALLS; i++) {
             calls.add(asking.call(ANSWERING, ECHO, "hello", LONG_MS));
         }
 

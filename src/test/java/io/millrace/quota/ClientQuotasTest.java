@@ -21,12 +21,12 @@ class ClientQuotasTest {
 
     private static QuotaEntity entity(String words) {
         String[] parts = words.split("/", 2);
-        var names = new java.util.HashMap<QuotaSubject, Optional<String>>();
+        var names = new java.util.HashMap<QuotaEntityType, Optional<String>>();
         if (!parts[0].isEmpty()) {
-            names.put(QuotaSubject.USER, name(parts[0]));
+            names.put(QuotaEntityType.USER, name(parts[0]));
         }
         if (!parts[1].isEmpty()) {
-            names.put(QuotaSubject.CLIENT_ID, name(parts[1]));
+            names.put(QuotaEntityType.CLIENT_ID, name(parts[1]));
         }
         return new QuotaEntity(names);
     }
@@ -58,22 +58,22 @@ class ClientQuotasTest {
     @Test
     void addressesHaveTheirOwnOrTheDefault() {
         ClientQuotas quotas = ClientQuotas.NONE
-                .with(QuotaEntity.of(QuotaSubject.IP, Optional.empty()), Map.of(QuotaKind.CONNECTIONS, 1.0))
-                .with(QuotaEntity.of(QuotaSubject.IP, Optional.of("127.0.0.1")), Map.of(QuotaKind.CONNECTIONS, 2.0));
+                .with(QuotaEntity.of(QuotaEntityType.IP, Optional.empty()), Map.of(QuotaKind.CONNECTIONS, 1.0))
+                .with(QuotaEntity.of(QuotaEntityType.IP, Optional.of("127.0.0.1")), Map.of(QuotaKind.CONNECTIONS, 2.0));
 
         assertThat(quotas.ofAddress("127.0.0.1").map(Limit::rate)).contains(2.0);
         assertThat(quotas.ofAddress("127.0.0.2").map(Limit::rate)).contains(1.0);
-        assertThat(quotas.with(QuotaEntity.of(QuotaSubject.IP, Optional.empty()), Map.of())
+        assertThat(quotas.with(QuotaEntity.of(QuotaEntityType.IP, Optional.empty()), Map.of())
                         .ofAddress("127.0.0.2"))
                 .isEmpty();
     }
 
     @Test
     void filtersTakeNamesDefaultsOrWhateverIsSet() {
-        QuotaFilter any = new QuotaFilter(Map.of(QuotaSubject.USER, new Match.Any()), false);
-        QuotaFilter strict = new QuotaFilter(Map.of(QuotaSubject.USER, new Match.Any()), true);
-        QuotaFilter theDefault = new QuotaFilter(Map.of(QuotaSubject.USER, new Match.Default()), true);
-        QuotaFilter ann = new QuotaFilter(Map.of(QuotaSubject.USER, new Match.Named("ann")), false);
+        QuotaFilter any = new QuotaFilter(Map.of(QuotaEntityType.USER, new Match.Any()), false);
+        QuotaFilter strict = new QuotaFilter(Map.of(QuotaEntityType.USER, new Match.Any()), true);
+        QuotaFilter theDefault = new QuotaFilter(Map.of(QuotaEntityType.USER, new Match.Default()), true);
+        QuotaFilter ann = new QuotaFilter(Map.of(QuotaEntityType.USER, new Match.Named("ann")), false);
 
         assertThat(CLOSEST_FIRST.stream().filter(words -> any.takes(entity(words))))
                 .containsExactly("ann/app", "ann/*", "ann/", "*/app", "*/*", "*/");

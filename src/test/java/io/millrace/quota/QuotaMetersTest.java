@@ -17,7 +17,7 @@ class QuotaMetersTest {
 
     private final ManualClock clock = new ManualClock(1_000_000);
     private final ClientQuotas quotas = ClientQuotas.NONE.with(
-            QuotaEntity.of(QuotaSubject.USER, Optional.of("ann")), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+            QuotaEntity.of(QuotaEntityType.USER, Optional.of("ann")), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
     private final QuotaMeters meters = new QuotaMeters(() -> quotas, WINDOW_MS, clock);
 
     private Limit limit() {
@@ -68,7 +68,7 @@ class QuotaMetersTest {
     @Test
     void longClientIdsStayWithinTheLimitAndDoNotFreeAThrottledClient() {
         ClientQuotas each = ClientQuotas.NONE.with(
-                QuotaEntity.of(QuotaSubject.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+                QuotaEntity.of(QuotaEntityType.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
         QuotaMeters limited = new QuotaMeters(() -> each, WINDOW_MS, 1 << 20, clock);
         Limit greedy = each.of(QuotaKind.PRODUCED_BYTES, "ann", "greedy").orElseThrow();
         limited.use(greedy, 20_000);
@@ -87,7 +87,7 @@ class QuotaMetersTest {
     @Test
     void manyClientsThatComeAndGoCostNothing() {
         ClientQuotas each = ClientQuotas.NONE.with(
-                QuotaEntity.of(QuotaSubject.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+                QuotaEntity.of(QuotaEntityType.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
         for (int client = 0; client < 100_000; client++) {
             meters.use(each.of(QuotaKind.PRODUCED_BYTES, "ann", "app-" + client).orElseThrow(), 1);
             clock.advanceMs(1);

@@ -23,7 +23,7 @@ class QuotaSharingTest {
     private static final long WINDOW_MS = 10_000;
     private static final long STEP_MS = 10;
     private static final ClientQuotas QUOTAS = ClientQuotas.NONE.with(
-            QuotaEntity.of(QuotaSubject.USER, Optional.of("ann")), Map.of(QuotaKind.PRODUCED_BYTES, RATE));
+            QuotaEntity.of(QuotaEntityType.USER, Optional.of("ann")), Map.of(QuotaKind.PRODUCED_BYTES, RATE));
     private static final Limit LIMIT =
             QUOTAS.of(QuotaKind.PRODUCED_BYTES, "ann", "").orElseThrow();
 

@@ -3,8 +3,8 @@ package io.millrace.record;
 import static io.millrace.record.RecordReader.MAX_RECORD_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.record.RecordBatchValidator.Rules;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ class RecordBatchValidatorTest {
         for (int size = 0; size < batch.limit(); size++) {
             assertThat(reason(batch.duplicate().limit(size), PLAIN))
                     .as("cut at " + size)
-                    .isEqualTo(Refusal.Reason.CORRUPT_MESSAGE);
+                    .isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         }
     }
 
@@ -60,7 +60,7 @@ class RecordBatchValidatorTest {
         for (int at = RecordBatch.CRC_AT; at < batch.limit(); at++) {
             ByteBuffer damaged = copyOf(batch);
             damaged.put(at, (byte) (damaged.get(at) ^ 0x10));
-            assertThat(reason(damaged, PLAIN)).as("flipped at " + at).isEqualTo(Refusal.Reason.CORRUPT_MESSAGE);
+            assertThat(reason(damaged, PLAIN)).as("flipped at " + at).isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         }
     }
 
@@ -72,28 +72,29 @@ class RecordBatchValidatorTest {
                 .put(one.duplicate())
                 .flip();
 
-        assertThat(reason(two, PLAIN)).isEqualTo(Refusal.Reason.INVALID_RECORD);
+        assertThat(reason(two, PLAIN)).isEqualTo(OperationError.Reason.INVALID_RECORD);
     }
 
     @Test
     void refusesOldFormats() {
         assertThat(reason(changed(batch -> batch.put(RecordBatch.MAGIC_AT, (byte) 1)), PLAIN))
-                .isEqualTo(Refusal.Reason.INVALID_RECORD);
+                .isEqualTo(OperationError.Reason.INVALID_RECORD);
     }
 
     @Test
     void refusesHeadersThatNoClientMaySend() {
-        assertThat(reason(changed(batch -> batch.putLong(0, 5)), PLAIN)).isEqualTo(Refusal.Reason.INVALID_RECORD);
+        assertThat(reason(changed(batch -> batch.putLong(0, 5)), PLAIN))
+                .isEqualTo(OperationError.Reason.INVALID_RECORD);
         assertThat(reason(changed(batch -> batch.putInt(RecordBatch.LAST_OFFSET_DELTA_AT, 7)), PLAIN))
-                .isEqualTo(Refusal.Reason.INVALID_RECORD);
+                .isEqualTo(OperationError.Reason.INVALID_RECORD);
         assertThat(reason(changed(batch -> batch.putInt(RecordBatch.RECORD_COUNT_AT, 0)), PLAIN))
-                .isEqualTo(Refusal.Reason.INVALID_RECORD);
+                .isEqualTo(OperationError.Reason.INVALID_RECORD);
         assertThat(reason(changed(batch -> batch.putLong(RecordBatch.PRODUCER_ID_AT, 5)), PLAIN))
-                .isEqualTo(Refusal.Reason.INVALID_RECORD);
+                .isEqualTo(OperationError.Reason.INVALID_RECORD);
         assertThat(reason(changed(batch -> batch.putShort(RecordBatch.ATTRIBUTES_AT, (short) 0x20)), PLAIN))
-                .isEqualTo(Refusal.Reason.INVALID_RECORD);
+                .isEqualTo(OperationError.Reason.INVALID_RECORD);
         assertThat(reason(changed(batch -> batch.putShort(RecordBatch.ATTRIBUTES_AT, (short) 0x05)), PLAIN))
-                .isEqualTo(Refusal.Reason.UNSUPPORTED_COMPRESSION_TYPE);
+                .isEqualTo(OperationError.Reason.UNSUPPORTED_COMPRESSION_TYPE);
     }
 
     @Test
@@ -101,7 +102,7 @@ class RecordBatchValidatorTest {
         Rules small = new Rules(
                 70, false, false, Long.MAX_VALUE, 1, Optional.empty(), Compression.DEFAULT_LEVEL, MAX_RECORD_BYTES);
 
-        assertThat(reason(batch(Compression.NONE, "a", "b"), small)).isEqualTo(Refusal.Reason.MESSAGE_TOO_LARGE);
+        assertThat(reason(batch(Compression.NONE, "a", "b"), small)).isEqualTo(OperationError.Reason.MESSAGE_TOO_LARGE);
     }
 
     @Test
@@ -110,10 +111,10 @@ class RecordBatchValidatorTest {
                 1_000_000, false, false, 500, 300, Optional.empty(), Compression.DEFAULT_LEVEL, MAX_RECORD_BYTES);
 
         assertThat(reason(at(NOW_MS - 500), window)).isNull();
-        assertThat(reason(at(NOW_MS - 501), window)).isEqualTo(Refusal.Reason.INVALID_TIMESTAMP);
+        assertThat(reason(at(NOW_MS - 501), window)).isEqualTo(OperationError.Reason.INVALID_TIMESTAMP);
         assertThat(reason(at(NOW_MS + 300), window)).isNull();
-        assertThat(reason(at(NOW_MS + 301), window)).isEqualTo(Refusal.Reason.INVALID_TIMESTAMP);
-        assertThat(reason(at(NOW_MS - 501, NOW_MS), window)).isEqualTo(Refusal.Reason.INVALID_TIMESTAMP);
+        assertThat(reason(at(NOW_MS + 301), window)).isEqualTo(OperationError.Reason.INVALID_TIMESTAMP);
+        assertThat(reason(at(NOW_MS - 501, NOW_MS), window)).isEqualTo(OperationError.Reason.INVALID_TIMESTAMP);
     }
 
     @ParameterizedTest
@@ -129,7 +130,7 @@ class RecordBatchValidatorTest {
                 Compression.DEFAULT_LEVEL,
                 MAX_RECORD_BYTES);
 
-        assertThat(reason(batch(compression, "a", null), compacted)).isEqualTo(Refusal.Reason.INVALID_RECORD);
+        assertThat(reason(batch(compression, "a", null), compacted)).isEqualTo(OperationError.Reason.INVALID_RECORD);
         assertThat(reason(batch(compression, "a", "b"), compacted)).isNull();
     }
 
@@ -168,9 +169,9 @@ class RecordBatchValidatorTest {
 
         Outcome<ByteBuffer> outcome = validator.validateClient(batch(Compression.NONE, keys), compacted, NOW_MS);
 
-        Refusal refusal = ((Outcome.Refused<ByteBuffer>) outcome).refusal();
-        assertThat(refusal.faults()).hasSize(1_000);
-        assertThat(refusal.message())
+        OperationError operationError = ((Outcome.Refused<ByteBuffer>) outcome).refusal();
+        assertThat(operationError.faults()).hasSize(1_000);
+        assertThat(operationError.message())
                 .startsWith("record 0 of the batch has no key")
                 .endsWith("and 1497 more invalid records");
     }
@@ -229,8 +230,10 @@ class RecordBatchValidatorTest {
         Outcome<ByteBuffer> outcome = validator.validateClient(builder.build(), rules, NOW_MS);
 
         assertThat(((Outcome.Refused<ByteBuffer>) outcome).refusal())
-                .satisfies(refusal -> assertThat(refusal.reason()).isEqualTo(Refusal.Reason.INVALID_RECORD))
-                .satisfies(refusal -> assertThat(refusal.message()).contains("max.decompressed.message.bytes"));
+                .satisfies(operationError ->
+                        assertThat(operationError.reason()).isEqualTo(OperationError.Reason.INVALID_RECORD))
+                .satisfies(operationError ->
+                        assertThat(operationError.message()).contains("max.decompressed.message.bytes"));
     }
 
     @Test
@@ -249,7 +252,7 @@ class RecordBatchValidatorTest {
             builder.append(NOW_MS, null, ByteBuffer.allocate(100_000));
         }
 
-        assertThat(reason(builder.build(), rules)).isEqualTo(Refusal.Reason.MESSAGE_TOO_LARGE);
+        assertThat(reason(builder.build(), rules)).isEqualTo(OperationError.Reason.MESSAGE_TOO_LARGE);
     }
 
     @Test
@@ -299,7 +302,7 @@ class RecordBatchValidatorTest {
         assertThat(validator.validateReplicated(joined(first, first))).isInstanceOf(Outcome.Refused.class);
     }
 
-    private Refusal.@Nullable Reason reason(ByteBuffer batch, Rules rules) {
+    private OperationError.@Nullable Reason reason(ByteBuffer batch, Rules rules) {
         Outcome<ByteBuffer> outcome = validator.validateClient(batch, rules, NOW_MS);
         return outcome instanceof Outcome.Refused<ByteBuffer> refused
                 ? refused.refusal().reason()
@@ -309,7 +312,9 @@ class RecordBatchValidatorTest {
     private List<Integer> blamed(ByteBuffer batch, Rules rules) {
         Outcome<ByteBuffer> outcome = validator.validateClient(batch, rules, NOW_MS);
         return ((Outcome.Refused<ByteBuffer>) outcome)
-                .refusal().faults().stream().map(Refusal.RecordFault::index).toList();
+                .refusal().faults().stream()
+                        .map(OperationError.RecordFault::index)
+                        .toList();
     }
 
     private static ByteBuffer batch(Compression compression, @Nullable String... keys) {

@@ -8,7 +8,7 @@ import io.millrace.cluster.controller.IsrMember;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
 import io.millrace.common.InvariantViolation;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import java.util.Arrays;
 import java.util.List;
@@ -114,7 +114,7 @@ class LeaderStateTest {
 
         var refusal = leader.admit(LeaderState.ACKS_ALL, 2);
 
-        assertThat(refusal).map(Refusal::reason).contains(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(refusal).map(OperationError::reason).contains(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         assertThat(leader.admit(LeaderState.ACKS_LEADER, 2)).isEmpty();
         assertThat(leader.admit(LeaderState.ACKS_ALL, 1)).isEmpty();
     }
@@ -137,8 +137,8 @@ class LeaderStateTest {
 
         assertThat(moved).isTrue();
         assertThat(leader.admitAcknowledgement(2))
-                .map(Refusal::reason)
-                .contains(Refusal.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+                .map(OperationError::reason)
+                .contains(OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
     }
 
     @Test
@@ -496,6 +496,7 @@ class LeaderStateTest {
     }
 
     private static Optional<IsrOutcome> refused() {
-        return Optional.of(new IsrOutcome.Refused(new Refusal(Refusal.Reason.INVALID_REQUEST, "node 2 is fenced")));
+        return Optional.of(
+                new IsrOutcome.Refused(new OperationError(OperationError.Reason.INVALID_REQUEST, "node 2 is fenced")));
     }
 }

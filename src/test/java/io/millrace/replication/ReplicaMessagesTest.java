@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.TopicId;
-import io.millrace.partition.role.LeaderAnswer;
+import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.replica.FetchPoint;
 import io.millrace.replication.PartitionFetch.PartitionKey;
 import io.millrace.replication.ReplicaMessages.UnreadableMessage;
@@ -48,26 +48,31 @@ class ReplicaMessagesTest {
 
     @Test
     void repliesComeOutAsTheyWentIn() throws UnreadableMessage {
-        List<Optional<LeaderAnswer>> answers = List.of(
-                Optional.of(new LeaderAnswer.Records(POINT, 5, 1, ByteBuffer.wrap(new byte[] {1, 2, 3}))),
-                Optional.of(new LeaderAnswer.Diverging(POINT, 2, 3)),
+        List<Optional<LeaderFetchResult>> answers = List.of(
+                Optional.of(new LeaderFetchResult.Records(POINT, 5, 1, ByteBuffer.wrap(new byte[] {1, 2, 3}))),
+                Optional.of(new LeaderFetchResult.Diverging(POINT, 2, 3)),
                 Optional.empty(),
-                Optional.of(new LeaderAnswer.OutOfRange(POINT, 8, 9)));
+                Optional.of(new LeaderFetchResult.OutOfRange(POINT, 8, 9)));
 
-        Optional<List<PartitionAnswer>> decoded = ReplicaMessages.decodeReply(reply(answers));
+        Optional<List<PartitionFetchResponse>> decoded = ReplicaMessages.decodeReply(reply(answers));
 
-        assertThat(decoded.orElseThrow()).extracting(PartitionAnswer::answer).containsExactlyElementsOf(answers);
-        assertThat(decoded.orElseThrow()).extracting(PartitionAnswer::heldByAll).containsExactly(0L, 1L, 2L, 3L);
+        assertThat(decoded.orElseThrow())
+                .extracting(PartitionFetchResponse::answer)
+                .containsExactlyElementsOf(answers);
+        assertThat(decoded.orElseThrow())
+                .extracting(PartitionFetchResponse::heldByAll)
+                .containsExactly(0L, 1L, 2L, 3L);
     }
 
     @Test
     void repliesOfOlderVersionsDoNotSayWhatAllHave() throws UnreadableMessage {
         ByteBuffer reply = reply(List.of(Optional.empty(), Optional.empty()));
 
-        Optional<List<PartitionAnswer>> decoded =
+        Optional<List<PartitionFetchResponse>> decoded =
                 ReplicaMessages.decodeReply(reply.limit(reply.limit() - 2 * Long.BYTES));
 
-        PartitionAnswer silent = new PartitionAnswer(KEY, Optional.empty(), PartitionAnswer.NOT_SAID);
+        PartitionFetchResponse silent =
+                new PartitionFetchResponse(KEY, Optional.empty(), PartitionFetchResponse.NOT_SAID);
         assertThat(decoded.orElseThrow()).containsExactly(silent, silent);
     }
 
@@ -92,8 +97,8 @@ class ReplicaMessagesTest {
         Random random = Seeds.random("damagedMessagesAreRefused", repetition.getCurrentRepetition());
         ByteBuffer request = ReplicaMessages.encode(
                 new ReplicaFetchRequest(2, 9, 77, 1, 1 << 18, 250, List.of(FETCH, FETCH, FETCH)));
-        ByteBuffer reply = reply(
-                List.of(Optional.of(new LeaderAnswer.Records(POINT, 5, 1, ByteBuffer.allocate(20))), Optional.empty()));
+        ByteBuffer reply = reply(List.of(
+                Optional.of(new LeaderFetchResult.Records(POINT, 5, 1, ByteBuffer.allocate(20))), Optional.empty()));
 
         damage(request, random);
         damage(reply, random);
@@ -114,9 +119,9 @@ class ReplicaMessagesTest {
         message.put(0, ReplicaMessages.VERSION);
     }
 
-    private static ByteBuffer reply(List<Optional<LeaderAnswer>> answers) {
+    private static ByteBuffer reply(List<Optional<LeaderFetchResult>> answers) {
         ByteBuffer out = ReplicaMessages.beginReply(1_000);
-        for (Optional<LeaderAnswer> answer : answers) {
+        for (Optional<LeaderFetchResult> answer : answers) {
             ReplicaMessages.put(out, FETCH, answer.map(ReplicaMessagesTest::copy));
         }
         LongStream.range(0, answers.size()).forEach(held -> ReplicaMessages.putHeldByAll(out, held));
@@ -124,9 +129,9 @@ class ReplicaMessagesTest {
     }
 
     /** Encoding uses up the buffer of records, which the test compares later. */
-    private static LeaderAnswer copy(LeaderAnswer answer) {
-        return answer instanceof LeaderAnswer.Records records
-                ? new LeaderAnswer.Records(
+    private static LeaderFetchResult copy(LeaderFetchResult answer) {
+        return answer instanceof LeaderFetchResult.Records records
+                ? new LeaderFetchResult.Records(
                         records.point(),
                         records.highWatermark(),
                         records.logStartOffset(),

@@ -5,8 +5,8 @@ import static io.millrace.testkit.HostedNode.value;
 import static io.millrace.testkit.ReplicatedNodes.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.partition.HostedPartition;
 import io.millrace.record.RecordBatchBuilder;
@@ -146,12 +146,12 @@ class ReplicationTest {
         nodes.cutOff(1);
         Future<Outcome<AppendReply>> parked = nodes.append(1, 0, numbered(), -1, TIMEOUT_MS);
 
-        nodes.node(1).separated(Optional.of(new Refusal(Refusal.Reason.NOT_LEADER, "cut off")));
+        nodes.node(1).separated(Optional.of(new OperationError(OperationError.Reason.NOT_LEADER, "cut off")));
 
         for (Outcome<AppendReply> outcome : List.of(await(parked), await(nodes.append(1, 0, 10, -1, TIMEOUT_MS)))) {
             assertThat(outcome).isInstanceOf(Outcome.Refused.class);
             assertThat(((Outcome.Refused<AppendReply>) outcome).refusal().reason())
-                    .isEqualTo(Refusal.Reason.NOT_LEADER);
+                    .isEqualTo(OperationError.Reason.NOT_LEADER);
         }
         value(await(nodes.append(1, 0, 10, 1, TIMEOUT_MS)));
     }
@@ -162,7 +162,7 @@ class ReplicationTest {
         ReplicatedNodes nodes = start(3, 1, Map.of(), Map.of());
         HostedPartition partition = nodes.node(1).partition(nodes.topicId, 0);
         int epoch = partition.snapshot().leaderEpoch();
-        Refusal separated = new Refusal(Refusal.Reason.SEPARATED, "cut off");
+        OperationError separated = new OperationError(OperationError.Reason.SEPARATED, "cut off");
         assertThat(partition.doubtAbout(epoch + 1)).isEmpty();
 
         nodes.node(1).separated(Optional.of(separated));
@@ -191,7 +191,7 @@ class ReplicationTest {
         Future<Outcome<AppendReply>> numbered = nodes.append(1, 0, numbered(), -1, TIMEOUT_MS);
         Await.until("both wait", PATIENCE, () -> nodes.logEnd(1, 0), end -> end == 2);
 
-        nodes.node(1).separated(Optional.of(new Refusal(Refusal.Reason.SEPARATED, "cut off")));
+        nodes.node(1).separated(Optional.of(new OperationError(OperationError.Reason.SEPARATED, "cut off")));
         Outcome<AppendReply> sentAway = await(numbered);
         boolean answeredMeanwhile = parked.isComplete();
         nodes.node(1).separated(Optional.empty());
@@ -235,7 +235,8 @@ class ReplicationTest {
         Await.until(
                 "node 1 is in sync again", PATIENCE, () -> nodes.registration(0).isr(), isr -> isr.contains(1));
 
-        assertThat(((Outcome.Refused<AppendReply>) refused).refusal().reason()).isEqualTo(Refusal.Reason.STORAGE_ERROR);
+        assertThat(((Outcome.Refused<AppendReply>) refused).refusal().reason())
+                .isEqualTo(OperationError.Reason.STORAGE_ERROR);
         assertThat(without).doesNotContain(1);
         nodes.awaitCommitted(0, 10);
         assertThat(nodes.log(1, 0)).isEqualTo(nodes.log(2, 0));
@@ -253,7 +254,7 @@ class ReplicationTest {
 
         for (Outcome<AppendReply> outcome : List.of(failed, behind)) {
             assertThat(((Outcome.Refused<AppendReply>) outcome).refusal().reason())
-                    .isEqualTo(Refusal.Reason.STORAGE_ERROR);
+                    .isEqualTo(OperationError.Reason.STORAGE_ERROR);
         }
         value(await(nodes.append(1, 0, numbered(1), -1, TIMEOUT_MS)));
         value(await(nodes.append(1, 0, numbered(2), -1, TIMEOUT_MS)));
@@ -293,7 +294,8 @@ class ReplicationTest {
         appendAll(nodes, 2, 0, 3);
 
         assertThat(refused).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<AppendReply>) refused).refusal().reason()).isEqualTo(Refusal.Reason.NOT_LEADER);
+        assertThat(((Outcome.Refused<AppendReply>) refused).refusal().reason())
+                .isEqualTo(OperationError.Reason.NOT_LEADER);
         nodes.awaitCommitted(0, 15);
         for (int id = 1; id <= 3; id++) {
             assertThat(nodes.log(id, 0)).as("node %d", id).isEqualTo(nodes.log(2, 0));
@@ -325,9 +327,9 @@ class ReplicationTest {
         Outcome<AppendReply> before = await(nodes.append(1, 0, 10, -1, TIMEOUT_MS));
 
         assertThat(((Outcome.Refused<AppendReply>) afterAppend).refusal().reason())
-                .isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
+                .isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
         assertThat(((Outcome.Refused<AppendReply>) before).refusal().reason())
-                .isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+                .isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         nodes.heal(2);
     }
 
@@ -441,7 +443,7 @@ class ReplicationTest {
         nodes.heal(3);
 
         assertThat(late).isInstanceOf(Outcome.Refused.class);
-        assertThat(((Outcome.Refused<Long>) late).refusal().reason()).isEqualTo(Refusal.Reason.TIMED_OUT);
+        assertThat(((Outcome.Refused<Long>) late).refusal().reason()).isEqualTo(OperationError.Reason.TIMED_OUT);
         assertThat(value(await(again))).isEqualTo(10);
     }
 
@@ -454,7 +456,8 @@ class ReplicationTest {
 
         nodes.elect(0, 2);
 
-        assertThat(((Outcome.Refused<Long>) await(waiting)).refusal().reason()).isEqualTo(Refusal.Reason.NOT_LEADER);
+        assertThat(((Outcome.Refused<Long>) await(waiting)).refusal().reason())
+                .isEqualTo(OperationError.Reason.NOT_LEADER);
     }
 
     private static Future<Outcome<Long>> delete(ReplicatedNodes nodes, long beforeOffset, int timeoutMs) {

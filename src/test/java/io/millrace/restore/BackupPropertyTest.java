@@ -2,7 +2,7 @@ package io.millrace.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.partition.waiting.BlockingPool;
@@ -13,18 +13,18 @@ import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.Checksums;
 import io.millrace.store.s3.Credentials;
 import io.millrace.store.s3.ObjectStore;
-import io.millrace.store.s3.Pace;
 import io.millrace.store.s3.RequestCounts;
 import io.millrace.store.s3.StoreAddress;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.store.s3.StoreSettings;
+import io.millrace.store.s3.TransferThrottle;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.MemoryStore;
 import io.millrace.testkit.Seeds;
 import io.millrace.testkit.StoreServer;
 import io.millrace.tiering.backup.BackupCleanup;
+import io.millrace.tiering.backup.BackupContext;
 import io.millrace.tiering.backup.BackupSource;
-import io.millrace.tiering.backup.BackupTools;
 import io.millrace.tiering.backup.BundleBackups;
 import io.millrace.tiering.backup.StoreRequests;
 import io.vertx.core.Future;
@@ -75,7 +75,7 @@ class BackupPropertyTest {
                     StoreSettings.PART_BYTES,
                     1,
                     1,
-                    Pace.FREE,
+                    TransferThrottle.FREE,
                     Optional.empty()),
             clock);
     private final List<Partition> partitions = new ArrayList<>();
@@ -113,7 +113,7 @@ class BackupPropertyTest {
             }
             if (step % 15 == 0) {
                 List<String> losses = new ArrayList<>();
-                Map<TierKey, byte[]> restored = restore(losses);
+                Map<TieredPartitionId, byte[]> restored = restore(losses);
                 assertThat(losses).isEmpty();
                 for (Partition expected : partitions) {
                     byte[] found = restored.getOrDefault(expected.key, new byte[0]);
@@ -211,7 +211,7 @@ class BackupPropertyTest {
         memory.remove(lost);
 
         List<String> losses = new ArrayList<>();
-        Map<TierKey, byte[]> restored = restore(losses);
+        Map<TieredPartitionId, byte[]> restored = restore(losses);
 
         assertThat(losses).singleElement().asString().contains("offsets 1 to 2", lost);
         assertThat(restored.get(partitions.get(0).key)).isEqualTo(first);
@@ -247,7 +247,8 @@ class BackupPropertyTest {
     }
 
     private void create(int count) {
-        IntStream.range(0, count).forEach(number -> partitions.add(new Partition(new TierKey(TOPIC, number))));
+        IntStream.range(0, count)
+                .forEach(number -> partitions.add(new Partition(new TieredPartitionId(TOPIC, number))));
     }
 
     private void cleanUp(int node) {
@@ -270,15 +271,15 @@ class BackupPropertyTest {
 
     private void assertRestoresAll() throws IOException {
         List<String> losses = new ArrayList<>();
-        Map<TierKey, byte[]> restored = restore(losses);
+        Map<TieredPartitionId, byte[]> restored = restore(losses);
         assertThat(losses).isEmpty();
         partitions.forEach(partition -> assertThat(restored.get(partition.key)).isEqualTo(partition.bytes()));
     }
 
-    private Map<TierKey, byte[]> restore(List<String> losses) throws IOException {
+    private Map<TieredPartitionId, byte[]> restore(List<String> losses) throws IOException {
         StoredBackups backups = new StoredBackups(new Bucket(store, NAMES));
         Path root = home.resolve("restore-" + restores++);
-        Map<TierKey, RestoredLog> logs = new HashMap<>();
+        Map<TieredPartitionId, RestoredLog> logs = new HashMap<>();
         for (Partition partition : partitions) {
             Path directory = Files.createDirectories(root.resolve("" + partition.key.partition()));
             backups.newest(partition.key, losses::add)
@@ -286,8 +287,8 @@ class BackupPropertyTest {
                     .ifPresent(backup -> logs.put(partition.key, new RestoredLog(directory, backup)));
         }
         backups.download(logs);
-        Map<TierKey, byte[]> restored = new HashMap<>();
-        for (Map.Entry<TierKey, RestoredLog> log : logs.entrySet()) {
+        Map<TieredPartitionId, byte[]> restored = new HashMap<>();
+        for (Map.Entry<TieredPartitionId, RestoredLog> log : logs.entrySet()) {
             assertThat(log.getValue().finish(Optional.empty())).isEmpty();
             Path segment = root.resolve(log.getKey().partition() + "/00000000000000000000.log");
             restored.put(log.getKey(), Files.readAllBytes(segment));
@@ -298,14 +299,14 @@ class BackupPropertyTest {
 
     /** A log with one record in each batch. */
     private final class Partition implements BackupSource {
-        private final TierKey key;
+        private final TieredPartitionId key;
         private final List<byte[]> batches = new ArrayList<>();
         private int leader;
         private int epoch;
         private int confirmedBytes;
         private boolean unreadable;
 
-        Partition(TierKey key) {
+        Partition(TieredPartitionId key) {
             this.key = key;
         }
 
@@ -331,7 +332,7 @@ class BackupPropertyTest {
         }
 
         @Override
-        public TierKey key() {
+        public TieredPartitionId key() {
             return key;
         }
 
@@ -376,7 +377,7 @@ class BackupPropertyTest {
         private final BackupCleanup cleanup;
 
         Node(int id) {
-            BackupTools tools = new BackupTools(id, this, () -> NAMES, files, clock, random, () -> true);
+            BackupContext tools = new BackupContext(id, this, () -> NAMES, files, clock, random, () -> true);
             this.id = id;
             this.backups = new BundleBackups(tools);
             this.cleanup = new BackupCleanup(tools, backups, CLEANUP_MS);

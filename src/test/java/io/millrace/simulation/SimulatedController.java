@@ -4,7 +4,7 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.controller.IsrMember;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -124,7 +124,8 @@ final class SimulatedController {
             boolean restarted = member.brokerEpoch() != IsrMember.ANY_EPOCH
                     && member.brokerEpoch() != brokerEpochs.getOrDefault(member.nodeId(), -1L);
             if (fenced.contains(member.nodeId()) || restarted) {
-                return new IsrOutcome.Refused(new Refusal(Refusal.Reason.INVALID_REQUEST, "not able: " + member));
+                return new IsrOutcome.Refused(
+                        new OperationError(OperationError.Reason.INVALID_REQUEST, "not able: " + member));
             }
         }
         moveOn(proposal.leader(), proposal.isr().stream().map(IsrMember::nodeId).toList());

@@ -3,8 +3,8 @@ package io.millrace.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.RecordSlice;
 import java.io.IOException;
@@ -106,9 +106,9 @@ class LostFileTest {
         Outcome<RecordSlice> lost = log.log().read(90, 1000, log.log().logEnd(), true);
 
         assertThat(lost).isInstanceOf(Outcome.Refused.class);
-        Refusal refusal = ((Outcome.Refused<RecordSlice>) lost).refusal();
-        assertThat(refusal.reason()).isEqualTo(Refusal.Reason.CORRUPT_MESSAGE);
-        assertThat(refusal.message()).contains(SEGMENT_90);
+        OperationError operationError = ((Outcome.Refused<RecordSlice>) lost).refusal();
+        assertThat(operationError.reason()).isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
+        assertThat(operationError.message()).contains(SEGMENT_90);
         assertThat(log.firstBatch(135)).isEqualTo("135-139");
     }
 

@@ -2,8 +2,8 @@ package io.millrace.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.RecordBatch;
@@ -117,7 +117,7 @@ class PartitionLogTest {
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
         assertThat(((Outcome.Refused<RecordSlice>) outcome).refusal().reason())
-                .isEqualTo(Refusal.Reason.OFFSET_OUT_OF_RANGE);
+                .isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
     }
 
     @Test
@@ -187,7 +187,8 @@ class PartitionLogTest {
         AppendOutcome taken = fixture.log().append(later.duplicate(), 6, AppendOrigin.REPLICATION);
 
         assertThat(refused).isInstanceOf(AppendOutcome.Refused.class);
-        assertThat(((AppendOutcome.Refused) refused).refusal().reason()).isEqualTo(Refusal.Reason.CORRUPT_MESSAGE);
+        assertThat(((AppendOutcome.Refused) refused).refusal().reason())
+                .isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         assertThat(taken).isInstanceOf(AppendOutcome.Appended.class);
     }
 

@@ -3,7 +3,7 @@ package io.millrace.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.config.TopicConfig;
@@ -117,7 +117,7 @@ class ProducerEvictionPropertyTest {
         if (!earlier.isEmpty()) {
             Batch last = earlier.get(earlier.size() - 1);
             Batch afterGap = new Batch(producerId, last.epoch(), last.sequence() + last.count() + 1, 1, -1);
-            assertRejected(send(leader, afterGap), Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+            assertRejected(send(leader, afterGap), OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
             boolean bumps = random.nextInt(30) == 0;
             epoch = last.epoch() + (bumps ? 1 : 0);
             sequence = bumps ? 0 : last.sequence() + last.count();
@@ -132,7 +132,7 @@ class ProducerEvictionPropertyTest {
         List<Batch> all = batchesOf(batch.producerId());
         AppendOutcome outcome = send(leader, batch);
         if (batch.epoch() < all.get(all.size() - 1).epoch()) {
-            assertRejected(outcome, Refusal.Reason.INVALID_PRODUCER_EPOCH);
+            assertRejected(outcome, OperationError.Reason.INVALID_PRODUCER_EPOCH);
         } else if (all.size() - all.indexOf(batch) > 5) {
             assertThat(outcome).as("%s", batch).isInstanceOf(AppendOutcome.Forgotten.class);
         } else {
@@ -156,7 +156,7 @@ class ProducerEvictionPropertyTest {
                         AppendOrigin.CLIENT);
     }
 
-    private static void assertRejected(AppendOutcome outcome, Refusal.Reason reason) {
+    private static void assertRejected(AppendOutcome outcome, OperationError.Reason reason) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         AppendOutcome.Refused.class,

@@ -2,7 +2,7 @@ package io.millrace.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.RecordBatch;
@@ -104,7 +104,7 @@ class TransactionPropertyTest {
         ByteBuffer records = TransactionTwin.records(producerId, epoch, sequence, count);
         if (!open) {
             AppendOutcome unverified = log.append(records.duplicate(), 0, AppendOrigin.CLIENT);
-            assertThat(reason(unverified)).isEqualTo(Refusal.Reason.INVALID_TXN_STATE);
+            assertThat(reason(unverified)).isEqualTo(OperationError.Reason.INVALID_TXN_STATE);
         }
         AppendOutcome outcome = log.append(records, 0, open ? AppendOrigin.CLIENT : AppendOrigin.VERIFIED_CLIENT);
         assertThat(outcome).isInstanceOf(AppendOutcome.Appended.class);
@@ -132,7 +132,7 @@ class TransactionPropertyTest {
         assertThat(outcome).isInstanceOf(AppendOutcome.Duplicate.class);
     }
 
-    private static Refusal.Reason reason(AppendOutcome outcome) {
+    private static OperationError.Reason reason(AppendOutcome outcome) {
         assertThat(outcome).isInstanceOf(AppendOutcome.Refused.class);
         return ((AppendOutcome.Refused) outcome).refusal().reason();
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.ActiveProducer;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.config.TopicConfig;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.RecordBatch;
@@ -118,7 +118,7 @@ class TransactionRecoveryTest {
                     fixture.log().append(TransactionTwin.records(1, SECOND, 0, 1), 0, AppendOrigin.VERIFIED_CLIENT);
 
             assertThat(((AppendOutcome.Refused) outcome).refusal().reason())
-                    .isEqualTo(Refusal.Reason.INVALID_TXN_STATE);
+                    .isEqualTo(OperationError.Reason.INVALID_TXN_STATE);
         }
     }
 
@@ -129,12 +129,12 @@ class TransactionRecoveryTest {
             begin(log, 1, SECOND, 1);
 
             assertThat(reasonOf(log, TransactionTwin.marker(1, FIRST, ControlRecord.Type.COMMIT, COORDINATOR_EPOCH)))
-                    .isEqualTo(Refusal.Reason.INVALID_PRODUCER_EPOCH);
+                    .isEqualTo(OperationError.Reason.INVALID_PRODUCER_EPOCH);
             end(log, 1, (short) 2, ControlRecord.Type.COMMIT);
             assertThat(reasonOf(
                             log,
                             TransactionTwin.marker(1, (short) 3, ControlRecord.Type.COMMIT, COORDINATOR_EPOCH - 1)))
-                    .isEqualTo(Refusal.Reason.TRANSACTION_COORDINATOR_FENCED);
+                    .isEqualTo(OperationError.Reason.TRANSACTION_COORDINATOR_FENCED);
         }
     }
 
@@ -198,7 +198,7 @@ class TransactionRecoveryTest {
         }
     }
 
-    private static Refusal.Reason reasonOf(PartitionLog log, ByteBuffer marker) throws IOException {
+    private static OperationError.Reason reasonOf(PartitionLog log, ByteBuffer marker) throws IOException {
         return ((AppendOutcome.Refused) log.append(marker, 0, AppendOrigin.COORDINATOR))
                 .refusal()
                 .reason();

@@ -3,11 +3,11 @@ package io.millrace.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.TopicId;
-import io.millrace.store.SegmentTail.Chunk;
+import io.millrace.store.SegmentFooter.Chunk;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -24,7 +24,7 @@ class StoreFormatsTest {
                     new StoredSegment(0, 10, 1, 7, 1_000, 50, 99, 1, false),
                     new StoredSegment(10, 30, 2, 8, 2_000, 60, 98, 1, true)),
             List.of("old"));
-    private static final SegmentTail TAIL = new SegmentTail(
+    private static final SegmentFooter TAIL = new SegmentFooter(
             List.of(new Chunk(10, 0, 1_500, 97, OptionalInt.of(5)), new Chunk(20, 1_500, 500, 98, OptionalInt.of(-6))),
             List.of(new AbortedTransaction(3, 11, 15, 16)),
             OptionalLong.of(8));
@@ -49,7 +49,7 @@ class StoreFormatsTest {
 
     @Test
     void bundlesAndIndexesKeepTheirBytes() throws Exception {
-        TierKey key = new TierKey(new TopicId(1, 2), 3);
+        TieredPartitionId key = new TieredPartitionId(new TopicId(1, 2), 3);
         String keyHex = "0000000000000001" + "0000000000000002" + "00000003";
         BackupBundle bundle = new BackupBundle(7, List.of(new BackupBundle.Slice(key, 10, 20, new byte[] {9})));
         BackupIndex index = new BackupIndex(
@@ -68,7 +68,7 @@ class StoreFormatsTest {
 
     @Test
     void readsWhatWasWrittenWithoutChecksums() throws UnreadableObjectException {
-        SegmentTail tail = SegmentTail.of(LIST.segments().get(1), framed(TAIL_1));
+        SegmentFooter tail = SegmentFooter.of(LIST.segments().get(1), framed(TAIL_1));
         LogBackup backup = LogBackup.of(framed(BACKUP_1));
 
         assertThat(tail.chunks()).containsExactly(new Chunk(10, 0, 1_500, 97, OptionalInt.empty()));
@@ -79,13 +79,13 @@ class StoreFormatsTest {
         byte[] content = HexFormat.of().parseHex(hex);
         return ByteBuffer.allocate(content.length + Integer.BYTES)
                 .put(content)
-                .putInt(ObjectSums.of(content, content.length))
+                .putInt(ObjectChecksums.of(content, content.length))
                 .array();
     }
 
     @Test
     void takesNoObjectForAnother() {
-        assertThatThrownBy(() -> SegmentTail.of(LIST.segments().get(0), TAIL.toBytes()))
+        assertThatThrownBy(() -> SegmentFooter.of(LIST.segments().get(0), TAIL.toBytes()))
                 .hasMessageContaining("different object");
     }
 
@@ -95,14 +95,14 @@ class StoreFormatsTest {
 
         assertThat(HexFormat.of().formatHex(now)).startsWith(LIST_1);
         assertThat(Manifest.of(now)).isEqualTo(LIST);
-        assertThat(SegmentTail.of(TAIL.toBytes())).isEqualTo(TAIL);
+        assertThat(SegmentFooter.of(TAIL.toBytes())).isEqualTo(TAIL);
         assertThat(HexFormat.of().formatHex(BACKUP.toBytes())).startsWith(BACKUP_1);
         assertThat(LogBackup.of(BACKUP.toBytes())).isEqualTo(BACKUP);
     }
 
     @Test
     void knowsAMarkByTheNameOfItsList() {
-        TierMark mark = new TierMark(3, 1_700_000_000_000L, -5, 10, 30, 2, 3_110, 2);
+        RemoteLogRange mark = new RemoteLogRange(3, 1_700_000_000_000L, -5, 10, 30, 2, 3_110, 2);
 
         assertThat(ObjectNames.mark(ObjectNames.manifest(mark), 10, 30, 2, 3_110, 2))
                 .isEqualTo(mark);

@@ -6,13 +6,13 @@ import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.TierDecisions;
 import io.millrace.cluster.controller.TierProposal;
 import io.millrace.common.TopicId;
-import io.millrace.store.TierLedger.Draft;
+import io.millrace.store.ManifestTracker.Draft;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,7 +87,7 @@ final class TierWorld {
     private static final class Leader {
         private final int node;
         private final int epoch;
-        private @Nullable TierLedger ledger;
+        private @Nullable ManifestTracker ledger;
 
         Leader(int node, int epoch) {
             this.node = node;
@@ -142,7 +142,7 @@ final class TierWorld {
         return state.image().topic(TOPIC).orElseThrow().partitions().get(0);
     }
 
-    private Optional<TierMark> mark() {
+    private Optional<RemoteLogRange> mark() {
         return state.image().tier(TOPIC, 0);
     }
 
@@ -247,13 +247,14 @@ final class TierWorld {
             replica.restartAt(0);
         }
         lead(node, List.of(node));
-        long kept = Math.max(replica.start, mark().map(TierMark::endOffset).orElse(0L));
+        long kept =
+                Math.max(replica.start, mark().map(RemoteLogRange::endOffset).orElse(0L));
         committed.tailMap(kept).clear();
         committed.putAll(replica.log.tailMap(kept));
         highWatermark = replica.end;
         // What was deleted on demand may be before the log's new end.
         committed
-                .headMap(mark().map(TierMark::startOffset).orElse(replica.start))
+                .headMap(mark().map(RemoteLogRange::startOffset).orElse(replica.start))
                 .clear();
     }
 
@@ -291,7 +292,7 @@ final class TierWorld {
         if (!replica.up || !open(leader)) {
             return;
         }
-        TierLedger ledger = Objects.requireNonNull(leader.ledger);
+        ManifestTracker ledger = Objects.requireNonNull(leader.ledger);
         switch (random.nextInt(6)) {
             case 0, 1, 2 -> upload(leader, replica, ledger);
             case 3 ->
@@ -314,7 +315,7 @@ final class TierWorld {
 
     /** Opens the list that this leader takes for the one that counts; one that was replaced may find that it is gone. */
     private boolean open(Leader leader) {
-        Optional<TierMark> known = images.get(replicas[leader.node].image).tier(TOPIC, 0);
+        Optional<RemoteLogRange> known = images.get(replicas[leader.node].image).tier(TOPIC, 0);
         if (leader.ledger != null && leader.ledger.isAbout(known)) {
             leader.ledger.adopt(known);
             return true;
@@ -324,7 +325,7 @@ final class TierWorld {
             return false;
         }
         if (leader.ledger == null) {
-            leader.ledger = new TierLedger(leader.epoch, known, manifest(list));
+            leader.ledger = new ManifestTracker(leader.epoch, known, manifest(list));
         } else {
             leader.ledger.reopen(known, manifest(list));
         }
@@ -339,9 +340,9 @@ final class TierWorld {
         }
     }
 
-    private void upload(Leader leader, Replica replica, TierLedger ledger) {
-        Optional<TierMark> known = ledger.mark();
-        long from = Math.max(known.map(TierMark::endOffset).orElse(replica.start), replica.start);
+    private void upload(Leader leader, Replica replica, ManifestTracker ledger) {
+        Optional<RemoteLogRange> known = ledger.mark();
+        long from = Math.max(known.map(RemoteLogRange::endOffset).orElse(replica.start), replica.start);
         long to = Math.min(from + 1 + random.nextInt(3), Math.min(highWatermark, replica.end));
         boolean gap = known.isPresent()
                 && from > known.get().endOffset()
@@ -353,7 +354,7 @@ final class TierWorld {
                 from, to, leader.epoch, random.nextLong(), to - from, 0, now, replica.termAt(from), false);
         Map<Long, Integer> records = new HashMap<>(replica.log.subMap(from, to));
         if (land(() -> store.put(ObjectNames.segment(segment), records))) {
-            long start = known.map(TierMark::startOffset).orElse(from);
+            long start = known.map(RemoteLogRange::startOffset).orElse(from);
             write(leader, ledger.next(List.of(segment), start, replica.termAt(to - 1), now, random.nextLong()));
         }
     }
@@ -365,7 +366,7 @@ final class TierWorld {
         }
     }
 
-    private boolean propose(Leader leader, Optional<TierMark> before, TierMark after) {
+    private boolean propose(Leader leader, Optional<RemoteLogRange> before, RemoteLogRange after) {
         TierProposal proposal = new TierProposal(TOPIC, 0, leader.node, leader.epoch, before, after);
         boolean[] accepted = new boolean[1];
         boolean heard = land(() -> {
@@ -382,7 +383,7 @@ final class TierWorld {
     private void deleteRecords() {
         Leader leader = leaders.get(leaders.size() - 1);
         Replica replica = replicas[leader.node];
-        Optional<TierMark> known = mark();
+        Optional<RemoteLogRange> known = mark();
         if (!replica.up || known.isEmpty() || highWatermark <= known.get().startOffset()) {
             return;
         }
@@ -397,7 +398,7 @@ final class TierWorld {
 
     private void check() {
         Replica leader = replicas[registration().leader()];
-        Optional<TierMark> known = mark();
+        Optional<RemoteLogRange> known = mark();
         Manifest list = known.map(mark -> {
                     Object bytes = store.get(ObjectNames.manifest(mark));
                     if (bytes == null) {
@@ -407,7 +408,7 @@ final class TierWorld {
                 })
                 .orElse(Manifest.EMPTY);
         long first = known.map(mark -> mark.firstOffset(leader.start)).orElse(leader.start);
-        committed.headMap(known.map(TierMark::startOffset).orElse(0L)).clear();
+        committed.headMap(known.map(RemoteLogRange::startOffset).orElse(0L)).clear();
         committed.forEach((offset, term) -> {
             Object found = offset >= leader.start ? leader.log.get(offset) : stored(list, offset);
             if (offset < first || !term.equals(found)) {

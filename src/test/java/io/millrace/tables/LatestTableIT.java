@@ -3,10 +3,11 @@ package io.millrace.tables;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.CoordinatorDriver;
+import io.millrace.coordinator.table.SnapshotRetention;
 import io.millrace.coordinator.table.TableCommand;
 import io.millrace.coordinator.table.TableCommand.Content;
 import io.millrace.coordinator.table.TableCoordinator;
@@ -14,9 +15,8 @@ import io.millrace.coordinator.table.TableEvent;
 import io.millrace.coordinator.table.TableEventCodec;
 import io.millrace.coordinator.table.TableHead;
 import io.millrace.coordinator.table.TopicTable;
-import io.millrace.coordinator.table.Upkeep;
 import io.millrace.table.DataFile;
-import io.millrace.table.NewFiles;
+import io.millrace.table.DataFileFactory;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.OffsetRange;
@@ -81,7 +81,7 @@ class LatestTableIT {
                 switch (random.nextInt(6)) {
                     case 0, 1 -> merge(random);
                     case 2 ->
-                        tables.send(new TableCommand.Tidy(TOPIC, new Upkeep(0, 1, 3, 0), -1))
+                        tables.send(new TableCommand.Tidy(TOPIC, new SnapshotRetention(0, 1, 3, 0), -1))
                                 .reply();
                     default -> {
                         change(random);
@@ -227,10 +227,10 @@ class LatestTableIT {
         return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(name))).slice((int) position, length);
     }
 
-    private NewFiles newFiles() {
+    private DataFileFactory newFiles() {
         return () -> {
             String name = files++ + ".parquet";
-            return new NewFiles.NewFile(name, Files.newOutputStream(directory.resolve(name)));
+            return new DataFileFactory.NewFile(name, Files.newOutputStream(directory.resolve(name)));
         };
     }
 

@@ -2,8 +2,8 @@ package io.millrace.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.service.clients.ClientFigures;
-import io.millrace.service.clients.ClientFigures.Figure;
+import io.millrace.service.clients.ClientMetricsStore;
+import io.millrace.service.clients.ClientMetricsStore.Figure;
 import io.millrace.testkit.ManualClock;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 /** Whatever clients call their figures, the others can still be read. */
 class ClientFiguresTest {
     private final ManualClock clock = new ManualClock(1_000);
-    private final ClientFigures clients = new ClientFigures(clock);
+    private final ClientMetricsStore clients = new ClientMetricsStore(clock);
 
     private List<String> shown() {
-        return new FigureCollector(List.of(clients))
+        return new MetricsCollector(List.of(clients))
                 .collect().stream()
                         .map(MetricSnapshot::getMetadata)
                         .map(metadata -> metadata.getName())
@@ -34,7 +34,7 @@ class ClientFiguresTest {
 
     @Test
     void theMetricsOfAllClientsAreLimitedInBytes() {
-        ClientFigures limited = new ClientFigures(100_000, clock);
+        ClientMetricsStore limited = new ClientMetricsStore(100_000, clock);
         List<Figure> large = List.of(new Figure("a", Map.of("topic", "x".repeat(60_000)), 1));
         assertThat(limited.take(new UUID(0, 1), "first", "host", large, 100)).isTrue();
 

@@ -15,9 +15,9 @@ import io.millrace.common.SystemClock;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.config.BrokerConfig;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.service.AccessService;
-import io.millrace.service.clients.ClientFigures;
+import io.millrace.service.clients.ClientMetricsStore;
 import io.millrace.service.metadata.CoordinatorLookup;
 import io.millrace.service.metadata.InternalTopicService;
 import io.millrace.service.metadata.QuotaService;
@@ -38,7 +38,7 @@ public final class ComposedApis {
     public static ApiTable of(FakeMetadata metadata, FakeDataServices services) {
         ApiTable.Builder apis = ApiTable.builder();
         ConnectionApis.addTo(apis, metadata, 1);
-        TelemetryApis.addTo(apis, metadata, new ClientFigures(SystemClock.INSTANCE), new Random(1));
+        TelemetryApis.addTo(apis, metadata, new ClientMetricsStore(SystemClock.INSTANCE), new Random(1));
         DataApis.addTo(
                 apis,
                 new DataApis.Services(services, services, services, services, services),
@@ -69,7 +69,7 @@ public final class ComposedApis {
                 new ScriptedGroups(),
                 metadata);
         TransactionApis.addTo(apis, new ScriptedTransactions(), services, (id, owner) -> {});
-        AccessApis.addTo(apis, new AccessService(metadata, metadata, AccessControl.OFF));
+        AccessApis.addTo(apis, new AccessService(metadata, metadata, AclAuthorizer.OFF));
         TokenApis.addTo(
                 apis,
                 new TokenService(

@@ -2,8 +2,8 @@ package io.millrace.testkit;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.EpochEnd;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
@@ -48,11 +48,11 @@ public final class FakeDataServices
     public final List<FakeSlice> slices = new ArrayList<>();
     private final Map<Integer, Integer> bytesByPartition = new HashMap<>();
     private final Map<Integer, Long> highWatermarks = new HashMap<>();
-    private Optional<Refusal.Reason> refusal = Optional.empty();
+    private Optional<OperationError.Reason> refusal = Optional.empty();
     private long nextProducerId;
 
     /** From now on every append is refused for this reason. */
-    public void refuseWith(Refusal.Reason reason) {
+    public void refuseWith(OperationError.Reason reason) {
         refusal = Optional.of(reason);
     }
 
@@ -83,13 +83,13 @@ public final class FakeDataServices
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> write(TransactionMarker marker) {
+    public Future<List<Optional<OperationError>>> write(TransactionMarker marker) {
         markers.add(marker);
         return Future.succeededFuture(marker.partitions().stream()
                 .map(partition ->
                         answer(partition.topic(), partition) instanceof Outcome.Refused<TopicPartition> refused
                                 ? Optional.of(refused.refusal())
-                                : Optional.<Refusal>empty())
+                                : Optional.<OperationError>empty())
                 .toList());
     }
 
@@ -137,6 +137,6 @@ public final class FakeDataServices
     }
 
     private static <T> Outcome<T> absent() {
-        return Outcome.refused(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, "there is no such partition");
+        return Outcome.refused(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, "there is no such partition");
     }
 }

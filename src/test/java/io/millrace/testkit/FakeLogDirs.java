@@ -1,7 +1,7 @@
 package io.millrace.testkit;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.service.node.LogDirService;
 import io.vertx.core.Future;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.millrace.testkit;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.service.transaction.TransactionCheck;
 import io.millrace.service.transaction.TransactionVerification;
 import io.vertx.core.Future;
@@ -23,9 +23,9 @@ public final class FakeVerification implements TransactionVerification {
     private volatile boolean holding;
 
     /** A question that waits for its answer. */
-    public record Held(TransactionCheck check, Promise<List<Optional<Refusal>>> answer) {
+    public record Held(TransactionCheck check, Promise<List<Optional<OperationError>>> answer) {
         /** Answers all partitions alike. */
-        public void answer(Optional<Refusal> refusal) {
+        public void answer(Optional<OperationError> refusal) {
             answer.complete(Collections.nCopies(check.partitions().size(), refusal));
         }
     }
@@ -45,11 +45,11 @@ public final class FakeVerification implements TransactionVerification {
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> check(TransactionCheck check) {
+    public Future<List<Optional<OperationError>>> check(TransactionCheck check) {
         if (!holding) {
             return Future.succeededFuture(Collections.nCopies(check.partitions().size(), Optional.empty()));
         }
-        Promise<List<Optional<Refusal>>> answer = Promise.promise();
+        Promise<List<Optional<OperationError>>> answer = Promise.promise();
         held.add(new Held(check, answer));
         return answer.future();
     }

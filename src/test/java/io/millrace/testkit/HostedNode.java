@@ -10,8 +10,8 @@ import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import io.millrace.net.SocketWorkers;
-import io.millrace.partition.PartitionDirectory;
-import io.millrace.partition.PartitionHosting;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.housekeeping.ReplicaMoves;
 import io.millrace.partition.waiting.BlockingPool;
@@ -27,9 +27,9 @@ import io.millrace.service.data.HostedOffsetService;
 import io.millrace.service.data.HostedProduceService;
 import io.millrace.service.data.HostedTransactionMarkers;
 import io.millrace.service.data.PartitionRef;
-import io.millrace.service.data.RecordGuard;
+import io.millrace.service.data.ProduceValidator;
 import io.millrace.service.data.ReplicaSelector;
-import io.millrace.service.disk.DiskReserve;
+import io.millrace.service.disk.LowDiskSpaceState;
 import io.millrace.service.node.HostedLogDirService;
 import io.millrace.storage.directory.LogManager;
 import io.millrace.storage.file.FileOpener;
@@ -56,7 +56,7 @@ public final class HostedNode implements AutoCloseable {
     private static final long PATIENCE_SECONDS = Await.PATIENCE.toSeconds();
 
     public final Vertx vertx = Vertx.vertx();
-    public final PartitionDirectory directory = new PartitionDirectory();
+    public final HostedPartitions directory = new HostedPartitions();
     public final PartitionVerticles verticles;
     public final FakeVerification transactions = new FakeVerification();
     public final HostedProduceService produce;
@@ -64,7 +64,7 @@ public final class HostedNode implements AutoCloseable {
     public final HostedOffsetService offsets;
     public final HostedLogDirService logDirs;
     public final LogManager logs;
-    private final PartitionHosting hosting;
+    private final PartitionReconciler hosting;
     private final ReplicaMoves moves;
     private final BlockingPool coldReads;
     private final Map<String, TopicRegistration> topics = new HashMap<>();
@@ -78,7 +78,7 @@ public final class HostedNode implements AutoCloseable {
         verticles =
                 new PartitionVerticles(vertx, config, SystemClock.INSTANCE, directory, new SocketWorkers(vertx)::on);
         await(verticles.start());
-        hosting = new PartitionHosting(
+        hosting = new PartitionReconciler(
                 vertx, NODE_ID, logs, directory, verticles, (seen, topic) -> TopicConfig.of(config, topic.overrides()));
         coldReads = new BlockingPool(vertx, "test-cold-reads", 2);
         produce = new HostedProduceService(
@@ -88,8 +88,8 @@ public final class HostedNode implements AutoCloseable {
                 verticles,
                 () -> image,
                 transactions,
-                RecordGuard.NONE,
-                new DiskReserve(),
+                ProduceValidator.NONE,
+                new LowDiskSpaceState(),
                 Optional::empty);
         fetch = new HostedFetchService(
                 vertx,

@@ -3,8 +3,8 @@ package io.millrace.testkit;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.runtime.IsrChanges;
-import io.millrace.cluster.runtime.Withdrawals;
-import io.millrace.common.Refusal;
+import io.millrace.cluster.runtime.IsrWithdrawals;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
@@ -12,20 +12,20 @@ import io.millrace.net.SocketWorkers;
 import io.millrace.net.replica.ReplicaSocketOptions;
 import io.millrace.net.replica.SocketReplicaTransport;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
-import io.millrace.partition.PartitionHosting;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.PartitionReconciler;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ReplicaPorts;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.peer.EventBusPeerCalls;
 import io.millrace.replication.ReplicaFetchServer;
-import io.millrace.replication.ReplicaFetching;
+import io.millrace.replication.ReplicaFetchers;
 import io.millrace.replication.ReplicaTransport;
 import io.millrace.replication.ReplicationThrottle;
 import io.millrace.replication.ReplicationThrottle.Side;
 import io.millrace.service.data.HostedProduceService;
-import io.millrace.service.data.RecordGuard;
-import io.millrace.service.disk.DiskWatch;
+import io.millrace.service.data.ProduceValidator;
+import io.millrace.service.disk.DiskSpaceMonitor;
 import io.millrace.storage.directory.LogManager;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -48,16 +48,16 @@ public final class ReplicatedNode {
     /** What this node keeps free on its disk, once somebody starts {@link #disks}. */
     public final AtomicLong minFreeBytes = new AtomicLong();
 
-    public final DiskWatch disks;
-    private final PartitionDirectory directory = new PartitionDirectory();
+    public final DiskSpaceMonitor disks;
+    private final HostedPartitions directory = new HostedPartitions();
     private final PartitionVerticles verticles;
     private final LogManager logs;
-    private final PartitionHosting hosting;
-    private final ReplicaFetching fetching;
+    private final PartitionReconciler hosting;
+    private final ReplicaFetchers fetching;
     private final ReplicaFetchServer server;
     private final BlockingPool coldReads;
     private volatile ClusterImage image;
-    private volatile Optional<Refusal> separation = Optional.empty();
+    private volatile Optional<OperationError> separation = Optional.empty();
 
     ReplicatedNode(
             int id,
@@ -67,7 +67,7 @@ public final class ReplicatedNode {
             Path dir,
             Set<Integer> cutOff,
             IsrChanges isrChanges,
-            Withdrawals withdrawals,
+            IsrWithdrawals isrWithdrawals,
             ClusterImage empty)
             throws IOException {
         this.id = id;
@@ -87,7 +87,7 @@ public final class ReplicatedNode {
                         ReplicaSocketOptions.of(config, "127.0.0.1", new UUID(id, brokerEpoch), Optional.empty())),
                 cutOff);
         ClusterView view = () -> image;
-        fetching = new ReplicaFetching(
+        fetching = new ReplicaFetchers(
                 id,
                 () -> brokerEpoch,
                 vertx,
@@ -101,7 +101,7 @@ public final class ReplicatedNode {
                 config,
                 SteadyClock.INSTANCE,
                 directory,
-                new ReplicaPorts(isrChanges, fetching, withdrawals, () -> separation),
+                new ReplicaPorts(isrChanges, fetching, isrWithdrawals, () -> separation),
                 workers::on);
         HostedNode.await(verticles.start());
         coldReads = new BlockingPool(vertx, "test-cold-reads-" + id, COLD_READ_THREADS);
@@ -115,9 +115,9 @@ public final class ReplicatedNode {
                 coldReads,
                 new ReplicationThrottle(Side.LEADER, config, view, SteadyClock.INSTANCE));
         HostedNode.await(server.start());
-        hosting = new PartitionHosting(
+        hosting = new PartitionReconciler(
                 vertx, id, logs, directory, verticles, (seen, topic) -> TopicConfig.of(config, topic.overrides()));
-        disks = new DiskWatch(
+        disks = new DiskSpaceMonitor(
                 id,
                 minFreeBytes::get,
                 logs,
@@ -133,7 +133,7 @@ public final class ReplicatedNode {
                 verticles,
                 () -> image,
                 new FakeVerification(),
-                RecordGuard.NONE,
+                ProduceValidator.NONE,
                 disks.reserve(),
                 Optional::empty);
     }
@@ -149,7 +149,7 @@ public final class ReplicatedNode {
     }
 
     /** From now on this node knows that it is cut off from the others, or, with an empty value, that it is not. */
-    public void separated(Optional<Refusal> why) {
+    public void separated(Optional<OperationError> why) {
         separation = why;
     }
 
@@ -163,7 +163,7 @@ public final class ReplicatedNode {
         return () -> image;
     }
 
-    public PartitionDirectory directory() {
+    public HostedPartitions directory() {
         return directory;
     }
 

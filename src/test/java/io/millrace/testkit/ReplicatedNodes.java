@@ -4,20 +4,20 @@ import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.DynamicConfigs;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.MirrorImage;
 import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.cluster.SecurityImage;
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.IsrMember;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.record.RecordSlice;
@@ -66,7 +66,7 @@ public final class ReplicatedNodes implements AutoCloseable {
     private final ConcurrentSkipListMap<Integer, PartitionRegistration> truth = new ConcurrentSkipListMap<>();
 
     /** What is in an object store; changed, as all images are told, by whoever has the lock of {@link #truth}. */
-    private Map<TierKey, TierMark> tiers = Map.of();
+    private Map<TieredPartitionId, RemoteLogRange> tiers = Map.of();
 
     private final AtomicLong brokerEpochs = new AtomicLong();
 
@@ -276,10 +276,10 @@ public final class ReplicatedNodes implements AutoCloseable {
                 synchronized (truth) {
                     if (cutOff.contains(nodeId)) {
                         return Future.succeededFuture(
-                                Outcome.refused(Refusal.Reason.STORAGE_ERROR, "there is no majority"));
+                                Outcome.refused(OperationError.Reason.STORAGE_ERROR, "there is no majority"));
                     }
-                    ClusterState state =
-                            new ClusterState(image(), 0, Map.of(), 0, KafkaLegacy.NONE, ChangeKind.HIGHEST, true);
+                    ClusterState state = new ClusterState(
+                            image(), 0, Map.of(), 0, ImportedKafkaMetadata.NONE, ChangeKind.HIGHEST, true);
                     Decision<R> decision = command.decide(state);
                     tiers = state.apply(decision.changes()).image().tiers();
                     return Future.join(tell()).map(told -> Outcome.done(decision.reply()));

@@ -1,7 +1,7 @@
 package io.millrace.testkit;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.service.group.GroupService;

@@ -1,8 +1,8 @@
 package io.millrace.testkit;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
@@ -18,12 +18,12 @@ import java.util.Optional;
 /** Transactions that answer what a test says, at once: a refusal to everything, or an identity where one is asked for. */
 public final class ScriptedTransactions implements TransactionService {
     public final List<Object> asked = new ArrayList<>();
-    private Optional<Refusal> refusal = Optional.of(new Refusal(Reason.NOT_COORDINATOR, "scripted"));
+    private Optional<OperationError> refusal = Optional.of(new OperationError(Reason.NOT_COORDINATOR, "scripted"));
     private ProducerIdentity identity = new ProducerIdentity(-1, (short) -1);
 
     /** Refuses everything from now on. */
     public void refuse(Reason reason) {
-        refusal = Optional.of(new Refusal(reason, "scripted"));
+        refusal = Optional.of(new OperationError(reason, "scripted"));
     }
 
     /** Grants everything from now on. */
@@ -40,13 +40,14 @@ public final class ScriptedTransactions implements TransactionService {
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> add(AddPartitions command) {
+    public Future<List<Optional<OperationError>>> add(AddPartitions command) {
         asked.add(command);
         return Future.succeededFuture(Collections.nCopies(command.partitions().size(), refusal));
     }
 
     @Override
-    public Future<Optional<Refusal>> addOffsets(String transactionalId, ProducerIdentity producer, String groupId) {
+    public Future<Optional<OperationError>> addOffsets(
+            String transactionalId, ProducerIdentity producer, String groupId) {
         asked.add(groupId);
         return Future.succeededFuture(refusal);
     }

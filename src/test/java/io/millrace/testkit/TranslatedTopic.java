@@ -1,7 +1,7 @@
 package io.millrace.testkit;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.record.RecordHeader;
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.ParsedSchema;
@@ -11,8 +11,8 @@ import io.millrace.schema.SchemaText;
 import io.millrace.schema.SchemaType;
 import io.millrace.schema.WireFormat;
 import io.millrace.schema.format.SchemaFormats;
-import io.millrace.table.NewFiles;
-import io.millrace.table.NewFiles.NewFile;
+import io.millrace.table.DataFileFactory;
+import io.millrace.table.DataFileFactory.NewFile;
 import io.millrace.table.TableColumns;
 import io.millrace.table.rows.RangeTranslation.Translated;
 import io.millrace.table.rows.RangeTranslator;
@@ -53,7 +53,7 @@ public final class TranslatedTopic implements AutoCloseable {
         });
     }
 
-    private NewFiles newFiles(String prefix) {
+    private DataFileFactory newFiles(String prefix) {
         return () -> {
             Path path = directory.resolve(prefix + "-" + files++ + ".parquet");
             return new NewFile(path.toString(), Files.newOutputStream(path));

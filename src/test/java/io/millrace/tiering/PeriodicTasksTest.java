@@ -4,7 +4,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.SystemClock;
 import io.millrace.config.BrokerConfig;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.storage.file.FileOpener;
 import io.millrace.storage.file.OpenFiles;
 import io.millrace.storage.tier.ChunkFiles;
@@ -44,7 +44,7 @@ class PeriodicTasksTest {
                             true,
                             throwing(ClusterView.class),
                             throwing(MetadataCommands.class),
-                            new PartitionDirectory(),
+                            new HostedPartitions(),
                             SystemClock.INSTANCE,
                             new Random(1),
                             cache,
@@ -54,7 +54,7 @@ class PeriodicTasksTest {
 
             tiering.start();
 
-            for (Class<?> task : List.of(TierUpkeep.class, Backups.class, TwinWatch.class)) {
+            for (Class<?> task : List.of(TieringScheduler.class, Backups.class, DuplicateBrokerDetector.class)) {
                 Await.until(task + " runs again", () -> failures.getOrDefault(task, 0) >= 2);
             }
             tiering.stop().await();

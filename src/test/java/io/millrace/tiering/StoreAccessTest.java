@@ -8,10 +8,10 @@ import io.millrace.store.ObjectNames;
 import io.millrace.store.s3.Checksums;
 import io.millrace.store.s3.Credentials;
 import io.millrace.store.s3.ObjectStore;
-import io.millrace.store.s3.Pace;
 import io.millrace.store.s3.StoreAddress;
 import io.millrace.store.s3.StoreFailure;
 import io.millrace.store.s3.StoreSettings;
+import io.millrace.store.s3.TransferThrottle;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FaultyStore;
 import io.millrace.testkit.ManualClock;
@@ -32,10 +32,10 @@ class StoreAccessTest {
     private final MemoryStore memory = new MemoryStore();
     private final FaultyStore faulty = new FaultyStore(memory.port());
     private final ManualClock clock = new ManualClock(1_000_000);
-    private final StoreHealth health = new StoreHealth(clock);
+    private final RemoteStorageHealth health = new RemoteStorageHealth(clock);
     private final ObjectStore store = storeAt(faulty.url());
     private final StoreAccess access = new StoreAccess(
-            store, () -> new ObjectNames("", "cluster"), health, new StoreTrial(store, () -> "check", health));
+            store, () -> new ObjectNames("", "cluster"), health, new RemoteStorageProbe(store, () -> "check", health));
 
     @BeforeEach
     void write() {
@@ -60,7 +60,7 @@ class StoreAccessTest {
                         StoreSettings.PART_BYTES,
                         1,
                         1,
-                        Pace.FREE,
+                        TransferThrottle.FREE,
                         Optional.empty()),
                 clock);
     }
@@ -135,7 +135,7 @@ class StoreAccessTest {
 
     @Test
     void aStoreThatListsObjectsByOtherNamesIsInTroubleUntilItDoesNot() {
-        StoreTrial trial = new StoreTrial(store, () -> "check", health);
+        RemoteStorageProbe trial = new RemoteStorageProbe(store, () -> "check", health);
         memory.listAs(key -> key.substring(1));
 
         assertThatThrownBy(() -> trial.run().await()).hasMessageContaining("not listed under that name");

@@ -3,7 +3,7 @@ package io.millrace.tiering;
 import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.common.Outcome;
 import io.millrace.config.BrokerConfig;
 import io.millrace.partition.HostedPartition;
@@ -166,7 +166,7 @@ class TieringClusterTest {
         Await.until("files went", () -> leader.log().logStartOffset() > 200);
 
         assertThat(readFrom(0)).containsAllEntriesOf(acknowledged);
-        assertThat(leader.tier().map(TierMark::startOffset)).contains(0L);
+        assertThat(leader.tier().map(RemoteLogRange::startOffset)).contains(0L);
     }
 
     @Test

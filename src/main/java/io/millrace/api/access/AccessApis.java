@@ -4,7 +4,7 @@ import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.service.AccessService;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -13,8 +13,8 @@ public final class AccessApis {
     private AccessApis() {}
 
     public static void addTo(ApiTable.Builder apis, AccessService access) {
-        apis.add(ApiKeys.DESCRIBE_ACLS, 1, 3, Need.onCluster(DESCRIBE), new DescribeAclsHandler(access))
-                .add(ApiKeys.CREATE_ACLS, 1, 3, Need.onCluster(ALTER), new CreateAclsHandler(access))
-                .add(ApiKeys.DELETE_ACLS, 1, 3, Need.onCluster(ALTER), new DeleteAclsHandler(access));
+        apis.add(ApiKeys.DESCRIBE_ACLS, 1, 3, RequiredPermission.onCluster(DESCRIBE), new DescribeAclsHandler(access))
+                .add(ApiKeys.CREATE_ACLS, 1, 3, RequiredPermission.onCluster(ALTER), new CreateAclsHandler(access))
+                .add(ApiKeys.DELETE_ACLS, 1, 3, RequiredPermission.onCluster(ALTER), new DeleteAclsHandler(access));
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.api.access;
 
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.AddressRange;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
@@ -22,7 +22,7 @@ final class AclBindings {
 
     private AclBindings() {}
 
-    static AclBinding of(AccessRule rule) {
+    static AclBinding of(AclEntry rule) {
         ResourcePattern pattern = rule.pattern();
         return new AclBinding(
                 new org.apache.kafka.common.resource.ResourcePattern(
@@ -76,8 +76,8 @@ final class AclBindings {
     }
 
     /** Converts a requested ACL that passed {@link #complaint}. */
-    static AccessRule rule(AclCreation wanted) {
-        return new AccessRule(
+    static AclEntry rule(AclCreation wanted) {
+        return new AclEntry(
                 new ResourcePattern(
                         ResourceKind.of(wanted.resourceType()).orElseThrow(),
                         wanted.resourceName(),

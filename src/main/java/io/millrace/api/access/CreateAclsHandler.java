@@ -4,7 +4,7 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.common.Outcome;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.service.AccessService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, Creat
         }
         List<AclCreationResult> results = new ArrayList<>();
         List<AclCreationResult> pending = new ArrayList<>();
-        List<AccessRule> rules = new ArrayList<>();
+        List<AclEntry> rules = new ArrayList<>();
         for (AclCreation wanted : request.creations()) {
             AclCreationResult result = new AclCreationResult();
             results.add(result);

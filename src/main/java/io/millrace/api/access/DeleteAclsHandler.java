@@ -4,7 +4,7 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.common.Outcome;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.service.AccessService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, Delet
     public Future<DeleteAclsResponseData> handle(RequestContext context, DeleteAclsRequestData request) {
         List<DeleteAclsFilterResult> results = new ArrayList<>();
         List<DeleteAclsFilterResult> pending = new ArrayList<>();
-        List<Predicate<AccessRule>> filters = new ArrayList<>();
+        List<Predicate<AclEntry>> filters = new ArrayList<>();
         for (DeleteAclsFilter wanted : request.filters()) {
             DeleteAclsFilterResult result = new DeleteAclsFilterResult();
             results.add(result);
@@ -59,9 +59,9 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, Delet
                 });
     }
 
-    private static void fill(List<DeleteAclsFilterResult> results, Outcome<List<List<AccessRule>>> outcome) {
+    private static void fill(List<DeleteAclsFilterResult> results, Outcome<List<List<AclEntry>>> outcome) {
         for (int index = 0; index < results.size(); index++) {
-            if (outcome instanceof Outcome.Done<List<List<AccessRule>>> done) {
+            if (outcome instanceof Outcome.Done<List<List<AclEntry>>> done) {
                 results.get(index)
                         .setMatchingAcls(done.value().get(index).stream()
                                 .map(rule -> DeleteAclsResponse.matchingAcl(AclBindings.of(rule), ApiError.NONE))
@@ -70,7 +70,7 @@ final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequestData, Delet
                 refuse(
                         results.get(index),
                         ErrorCodes.of(outcome),
-                        ((Outcome.Refused<List<List<AccessRule>>>) outcome)
+                        ((Outcome.Refused<List<List<AclEntry>>>) outcome)
                                 .refusal()
                                 .message());
             }

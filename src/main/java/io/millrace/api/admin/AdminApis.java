@@ -6,7 +6,7 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.PartitionAdminService;
@@ -30,67 +30,92 @@ public final class AdminApis {
             UserService users,
             QuotaService quotas) {
         ConfigAlterations alterations = new ConfigAlterations(configs, loggers);
-        apis.add(ApiKeys.DESCRIBE_CONFIGS, 1, 4, Need.nothing(), new DescribeConfigsHandler(configs, loggers))
-                .add(ApiKeys.ALTER_CONFIGS, 0, 2, Need.nothing(), new AlterConfigsHandler(alterations))
+        apis.add(
+                        ApiKeys.DESCRIBE_CONFIGS,
+                        1,
+                        4,
+                        RequiredPermission.nothing(),
+                        new DescribeConfigsHandler(configs, loggers))
+                .add(ApiKeys.ALTER_CONFIGS, 0, 2, RequiredPermission.nothing(), new AlterConfigsHandler(alterations))
                 .add(
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                         0,
                         1,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new IncrementalAlterConfigsHandler(alterations))
                 .add(
                         ApiKeys.LIST_CONFIG_RESOURCES,
                         0,
                         1,
-                        Need.onCluster(DESCRIBE_CONFIGS),
+                        RequiredPermission.onCluster(DESCRIBE_CONFIGS),
                         new ListConfigResourcesHandler(cluster))
-                .add(ApiKeys.DESCRIBE_LOG_DIRS, 1, 5, Need.onCluster(DESCRIBE), new DescribeLogDirsHandler(logDirs))
+                .add(
+                        ApiKeys.DESCRIBE_LOG_DIRS,
+                        1,
+                        5,
+                        RequiredPermission.onCluster(DESCRIBE),
+                        new DescribeLogDirsHandler(logDirs))
                 .add(
                         ApiKeys.ALTER_REPLICA_LOG_DIRS,
                         1,
                         2,
-                        Need.onCluster(ALTER),
+                        RequiredPermission.onCluster(ALTER),
                         new AlterReplicaLogDirsHandler(logDirs))
-                .add(ApiKeys.DESCRIBE_CLUSTER, 0, 2, Need.nothing(), new DescribeClusterHandler(cluster))
-                .add(ApiKeys.ELECT_LEADERS, 0, 2, Need.onCluster(ALTER), new ElectLeadersHandler(partitions))
+                .add(ApiKeys.DESCRIBE_CLUSTER, 0, 2, RequiredPermission.nothing(), new DescribeClusterHandler(cluster))
+                .add(
+                        ApiKeys.ELECT_LEADERS,
+                        0,
+                        2,
+                        RequiredPermission.onCluster(ALTER),
+                        new ElectLeadersHandler(partitions))
                 .add(
                         ApiKeys.LIST_PARTITION_REASSIGNMENTS,
                         0,
                         0,
-                        Need.onCluster(DESCRIBE),
+                        RequiredPermission.onCluster(DESCRIBE),
                         new ListPartitionReassignmentsHandler(cluster))
                 .add(
                         ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
                         0,
                         1,
-                        Need.onCluster(ALTER),
+                        RequiredPermission.onCluster(ALTER),
                         new AlterPartitionReassignmentsHandler(partitions))
-                .add(ApiKeys.DESCRIBE_QUORUM, 0, 2, Need.onCluster(DESCRIBE), new DescribeQuorumHandler(cluster))
-                .add(ApiKeys.UNREGISTER_BROKER, 0, 0, Need.onCluster(ALTER), new UnregisterBrokerHandler(partitions))
-                .add(ApiKeys.UPDATE_FEATURES, 0, 2, Need.onCluster(ALTER), new UpdateFeaturesHandler())
+                .add(
+                        ApiKeys.DESCRIBE_QUORUM,
+                        0,
+                        2,
+                        RequiredPermission.onCluster(DESCRIBE),
+                        new DescribeQuorumHandler(cluster))
+                .add(
+                        ApiKeys.UNREGISTER_BROKER,
+                        0,
+                        0,
+                        RequiredPermission.onCluster(ALTER),
+                        new UnregisterBrokerHandler(partitions))
+                .add(ApiKeys.UPDATE_FEATURES, 0, 2, RequiredPermission.onCluster(ALTER), new UpdateFeaturesHandler())
                 .add(
                         ApiKeys.DESCRIBE_CLIENT_QUOTAS,
                         0,
                         1,
-                        Need.onCluster(DESCRIBE_CONFIGS),
+                        RequiredPermission.onCluster(DESCRIBE_CONFIGS),
                         new DescribeClientQuotasHandler(quotas))
                 .add(
                         ApiKeys.ALTER_CLIENT_QUOTAS,
                         0,
                         1,
-                        Need.onCluster(ALTER_CONFIGS),
+                        RequiredPermission.onCluster(ALTER_CONFIGS),
                         new AlterClientQuotasHandler(quotas))
                 .add(
                         ApiKeys.DESCRIBE_USER_SCRAM_CREDENTIALS,
                         0,
                         0,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new DescribeUserScramCredentialsHandler(users))
                 .add(
                         ApiKeys.ALTER_USER_SCRAM_CREDENTIALS,
                         0,
                         0,
-                        Need.onCluster(ALTER),
+                        RequiredPermission.onCluster(ALTER),
                         new AlterUserScramCredentialsHandler(users));
     }
 }

@@ -3,8 +3,8 @@ package io.millrace.api.admin;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.quota.QuotaChange;
 import io.millrace.quota.QuotaEntity;
 import io.millrace.service.metadata.QuotaService;
@@ -68,8 +68,8 @@ final class AlterClientQuotasHandler
 
     private static ApiError error(Outcome<Boolean> outcome) {
         if (outcome instanceof Outcome.Refused<Boolean> refused) {
-            Refusal refusal = refused.refusal();
-            return new ApiError(ErrorCodes.of(refusal.reason()), refusal.message());
+            OperationError operationError = refused.refusal();
+            return new ApiError(ErrorCodes.of(operationError.reason()), operationError.message());
         }
         return ApiError.NONE;
     }

@@ -4,8 +4,8 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.cluster.controller.UserChange;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.service.metadata.UserService;
@@ -107,8 +107,9 @@ final class AlterUserScramCredentialsHandler
                 boolean made = done.value().get(index);
                 results.add(result(user, made ? ApiError.NONE : NOTHING_TO_DELETE));
             } else {
-                Refusal refusal = ((Outcome.Refused<List<Boolean>>) outcome).refusal();
-                results.add(result(user, new ApiError(ErrorCodes.of(refusal.reason()), refusal.message())));
+                OperationError operationError = ((Outcome.Refused<List<Boolean>>) outcome).refusal();
+                results.add(
+                        result(user, new ApiError(ErrorCodes.of(operationError.reason()), operationError.message())));
             }
         }
         errors.forEach((user, error) -> results.add(result(user, error)));

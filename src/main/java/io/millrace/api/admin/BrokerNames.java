@@ -1,7 +1,7 @@
 package io.millrace.api.admin;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 
 /** Broker IDs as resource names in config requests. */
 final class BrokerNames {

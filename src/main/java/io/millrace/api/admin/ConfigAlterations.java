@@ -8,9 +8,9 @@ import io.millrace.cluster.controller.AlterConfig.GroupTarget;
 import io.millrace.cluster.controller.AlterConfig.Target;
 import io.millrace.cluster.controller.AlterConfig.TopicTarget;
 import io.millrace.cluster.controller.ConfigOperation;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.node.LoggerLevels;
 import io.vertx.core.Future;
@@ -51,12 +51,12 @@ final class ConfigAlterations {
     }
 
     /** Applies the valid alterations, and returns each alteration's error, if any, in the same order. */
-    Future<List<Optional<Refusal>>> alter(List<Alteration> alterations, boolean validateOnly) {
+    Future<List<Optional<OperationError>>> alter(List<Alteration> alterations, boolean validateOnly) {
         Set<ResourceName> twice = namedTwice(alterations);
-        List<Optional<Refusal>> answers = new ArrayList<>();
+        List<Optional<OperationError>> answers = new ArrayList<>();
         Map<Integer, AlterConfig> commands = new LinkedHashMap<>();
         for (Alteration alteration : alterations) {
-            Optional<Refusal> malformed = twice.contains(alteration.resource())
+            Optional<OperationError> malformed = twice.contains(alteration.resource())
                     ? refusal(Reason.INVALID_REQUEST, "Duplicate resource in the request.")
                     : malformed(alteration.operations());
             if (malformed.isPresent()) {
@@ -94,7 +94,7 @@ final class ConfigAlterations {
     }
 
     /** Validation that is independent of the resource. Kafka does it before checking that the resource exists. */
-    private static Optional<Refusal> malformed(List<ConfigOperation> operations) {
+    private static Optional<OperationError> malformed(List<ConfigOperation> operations) {
         Set<String> keys = new HashSet<>();
         for (ConfigOperation operation : operations) {
             if (!keys.add(operation.key())) {
@@ -130,7 +130,7 @@ final class ConfigAlterations {
     }
 
     /** All or nothing: every operation is validated before the first is applied. */
-    private Optional<Refusal> alterLoggers(Alteration alteration, boolean validateOnly) {
+    private Optional<OperationError> alterLoggers(Alteration alteration, boolean validateOnly) {
         Outcome<Integer> broker = BrokerNames.parse(alteration.name());
         if (!broker.equals(Outcome.done(nodeId)) || alteration.replace()) {
             return refusal(
@@ -139,7 +139,7 @@ final class ConfigAlterations {
                             + " This is broker " + nodeId + ".");
         }
         for (ConfigOperation operation : alteration.operations()) {
-            Optional<Refusal> complaint = refusalOf(check(operation));
+            Optional<OperationError> complaint = refusalOf(check(operation));
             if (complaint.isPresent()) {
                 return complaint;
             }
@@ -167,11 +167,11 @@ final class ConfigAlterations {
         }
     }
 
-    private static Optional<Refusal> refusal(Reason reason, String message) {
-        return Optional.of(new Refusal(reason, message));
+    private static Optional<OperationError> refusal(Reason reason, String message) {
+        return Optional.of(new OperationError(reason, message));
     }
 
-    private static Optional<Refusal> refusalOf(Outcome<?> outcome) {
+    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
         return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
     }
 }

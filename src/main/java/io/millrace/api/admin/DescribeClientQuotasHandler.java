@@ -4,10 +4,10 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.RequestContext;
 import io.millrace.common.IpAddress;
 import io.millrace.quota.QuotaEntity;
+import io.millrace.quota.QuotaEntityType;
 import io.millrace.quota.QuotaFilter;
 import io.millrace.quota.QuotaFilter.Match;
 import io.millrace.quota.QuotaKind;
-import io.millrace.quota.QuotaSubject;
 import io.millrace.service.metadata.QuotaService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -42,12 +42,12 @@ final class DescribeClientQuotasHandler
     @Override
     public Future<DescribeClientQuotasResponseData> handle(
             RequestContext context, DescribeClientQuotasRequestData request) {
-        Map<QuotaSubject, Match> parts = new EnumMap<>(QuotaSubject.class);
+        Map<QuotaEntityType, Match> parts = new EnumMap<>(QuotaEntityType.class);
         for (ComponentData component : request.components()) {
             if (component.entityType().isEmpty()) {
                 return refuse(Errors.INVALID_REQUEST, "A filter component has no entity type.");
             }
-            Optional<QuotaSubject> subject = QuotaSubject.named(component.entityType());
+            Optional<QuotaEntityType> subject = QuotaEntityType.named(component.entityType());
             if (subject.isEmpty()) {
                 return refuse(
                         Errors.UNSUPPORTED_VERSION,
@@ -67,7 +67,7 @@ final class DescribeClientQuotasHandler
                         "Entity type '" + component.entityType() + "' appears more than once in the filter.");
             }
         }
-        if (parts.containsKey(QuotaSubject.IP) && parts.size() > 1) {
+        if (parts.containsKey(QuotaEntityType.IP) && parts.size() > 1) {
             return refuse(Errors.INVALID_REQUEST, "The ip entity type cannot be combined with user or client-id.");
         }
         QuotaFilter filter = new QuotaFilter(parts, request.strict());
@@ -85,7 +85,7 @@ final class DescribeClientQuotasHandler
         return switch (component.matchType()) {
             case EXACT ->
                 new Match.Named(
-                        component.entityType().equals(QuotaSubject.IP.word())
+                        component.entityType().equals(QuotaEntityType.IP.word())
                                 ? IpAddress.canonical(component.match())
                                 : component.match());
             case DEFAULT -> new Match.Default();

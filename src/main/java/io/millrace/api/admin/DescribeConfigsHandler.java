@@ -4,14 +4,14 @@ import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ConfigCodes;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.ConfigValue;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.node.LoggerLevels;
@@ -54,8 +54,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
         List<DescribeConfigsResult> results =
                 new ArrayList<>(request.resources().size());
         for (DescribeConfigsResource resource : request.resources()) {
-            Optional<AccessRefused> missing =
-                    ConfigOwner.missing(context, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName());
+            Optional<RequestDeniedException> missing = ConfigAuthorization.missing(
+                    context, DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName());
             if (missing.isPresent()) {
                 results.add(new DescribeConfigsResult()
                         .setResourceType(resource.resourceType())
@@ -76,8 +76,9 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                 .setResourceType(resource.resourceType())
                 .setResourceName(resource.resourceName());
         if (found instanceof Outcome.Refused<List<DescribeConfigsResourceResult>> refused) {
-            Refusal refusal = refused.refusal();
-            return result.setErrorCode(ErrorCodes.of(refusal.reason()).code()).setErrorMessage(refusal.message());
+            OperationError operationError = refused.refusal();
+            return result.setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                    .setErrorMessage(operationError.message());
         }
         List<String> keys = resource.configurationKeys();
         Set<String> wanted = keys == null ? Set.of() : new HashSet<>(keys);

@@ -3,9 +3,9 @@ package io.millrace.api.admin;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.CLUSTER;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.Users;
@@ -36,10 +36,10 @@ final class DescribeUserScramCredentialsHandler
     @Override
     public Future<DescribeUserScramCredentialsResponseData> handle(
             RequestContext context, DescribeUserScramCredentialsRequestData request) {
-        Optional<AccessRefused> missing = context.missing(DESCRIBE, CLUSTER, ResourcePattern.CLUSTER_NAME);
+        Optional<RequestDeniedException> missing = context.missing(DESCRIBE, CLUSTER, ResourcePattern.CLUSTER_NAME);
         if (missing
                 .isPresent()) { // Built here because Kafka's request class fails to build an error response if no user
-                                // is named.
+            // is named.
             return Future.succeededFuture(new DescribeUserScramCredentialsResponseData()
                     .setErrorCode(missing.get().error().code())
                     .setErrorMessage(missing.get().getMessage()));

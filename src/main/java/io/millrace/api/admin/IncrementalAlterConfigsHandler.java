@@ -2,14 +2,14 @@ package io.millrace.api.admin;
 
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.api.admin.ConfigAlterations.Alteration;
 import io.millrace.cluster.controller.ConfigOperation;
 import io.millrace.cluster.controller.ConfigOperation.Kind;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +41,8 @@ final class IncrementalAlterConfigsHandler
         IncrementalAlterConfigsResponseData response = new IncrementalAlterConfigsResponseData();
         List<Alteration> accepted = new ArrayList<>();
         for (AlterConfigsResource resource : request.resources()) {
-            Optional<AccessRefused> missing =
-                    ConfigOwner.missing(context, ALTER_CONFIGS, resource.resourceType(), resource.resourceName());
+            Optional<RequestDeniedException> missing = ConfigAuthorization.missing(
+                    context, ALTER_CONFIGS, resource.resourceType(), resource.resourceName());
             if (missing.isPresent()) {
                 response.responses()
                         .add(new AlterConfigsResourceResponse()
@@ -96,13 +96,13 @@ final class IncrementalAlterConfigsHandler
         };
     }
 
-    private static AlterConfigsResourceResponse answer(Alteration alteration, Optional<Refusal> refusal) {
+    private static AlterConfigsResourceResponse answer(Alteration alteration, Optional<OperationError> refusal) {
         return new AlterConfigsResourceResponse()
                 .setResourceType(alteration.type())
                 .setResourceName(alteration.name())
                 .setErrorCode(refusal.map(why -> ErrorCodes.of(why.reason()))
                         .orElse(Errors.NONE)
                         .code())
-                .setErrorMessage(refusal.map(Refusal::message).orElse(null));
+                .setErrorMessage(refusal.map(OperationError::message).orElse(null));
     }
 }

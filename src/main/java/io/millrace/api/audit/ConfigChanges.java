@@ -1,6 +1,6 @@
 package io.millrace.api.audit;
 
-import io.millrace.audit.SettingWords;
+import io.millrace.audit.ConfigChangeFormatter;
 import io.millrace.config.key.ConfigKey;
 import io.millrace.config.key.ConfigTable;
 import java.util.Optional;
@@ -15,7 +15,7 @@ final class ConfigChanges {
     static String of(ConfigResource.Type type, String key, @Nullable String value) {
         return type == ConfigResource.Type.BROKER_LOGGER && value != null
                 ? key + "=" + value
-                : SettingWords.of(definition(type, key), key, value);
+                : ConfigChangeFormatter.of(definition(type, key), key, value);
     }
 
     private static Optional<ConfigKey> definition(ConfigResource.Type type, String key) {

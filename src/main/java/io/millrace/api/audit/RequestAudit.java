@@ -1,10 +1,10 @@
 package io.millrace.api.audit;
 
-import io.millrace.api.AccessRefused;
-import io.millrace.api.ApiWatch;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
+import io.millrace.api.RequestObserver;
 import io.millrace.audit.AuditKind;
-import io.millrace.audit.AuditTrail;
+import io.millrace.audit.AuditLog;
 import io.millrace.audit.AuditedCaller;
 import io.millrace.cluster.ClusterView;
 import java.util.EnumMap;
@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Writes a request to the audit log if its category is enabled or it was denied. Immutable and thread-safe. */
-public final class RequestAudit implements ApiWatch {
+public final class RequestAudit implements RequestObserver {
     private static final Logger log = LoggerFactory.getLogger(RequestAudit.class);
 
-    private final AuditTrail trail;
+    private final AuditLog trail;
     private final boolean canRefuse;
     private final Map<ApiKeys, Entry> entries = new EnumMap<>(ApiKeys.class);
 
@@ -31,38 +31,41 @@ public final class RequestAudit implements ApiWatch {
      * @param isChange whether every request changes more than records and members' committed offsets
      * @param isRead whether its requests must be inspected
      */
-    private record Entry(boolean isChange, boolean isRead, Reading<ApiMessage, ApiMessage> reading) {}
+    private record Entry(boolean isChange, boolean isRead, AuditExtractor<ApiMessage, ApiMessage> reading) {}
 
     /**
      * Creates the auditor for one broker.
      *
      * @param canRefuse whether authorization is enabled; if not, responses are not checked for denials
      */
-    public RequestAudit(AuditTrail trail, ClusterView cluster, boolean canRefuse) {
+    public RequestAudit(AuditLog trail, ClusterView cluster, boolean canRefuse) {
         this.trail = trail;
         this.canRefuse = canRefuse;
-        TopicReadings.addTo(this);
-        ClusterReadings.addTo(this);
-        AccessReadings.addTo(this);
-        GroupReadings.addTo(this);
-        LookReadings.addTo(this);
-        new DataReadings(cluster).addTo(this);
+        TopicAuditExtractors.addTo(this);
+        ClusterAuditExtractors.addTo(this);
+        SecurityAuditExtractors.addTo(this);
+        GroupAuditExtractors.addTo(this);
+        DescribeAuditExtractors.addTo(this);
+        new DataAuditExtractors(cluster).addTo(this);
     }
 
-    <Q extends ApiMessage, R extends ApiMessage> void add(ApiKeys key, AuditKind kind, Reading<Q, R> reading) {
-        add(key, Set.of(kind), reading);
+    <Q extends ApiMessage, R extends ApiMessage> void add(
+            ApiKeys key, AuditKind kind, AuditExtractor<Q, R> auditExtractor) {
+        add(key, Set.of(kind), auditExtractor);
     }
 
     /** Registers an API whose requests can fall into several categories. */
-    <Q extends ApiMessage, R extends ApiMessage> void add(ApiKeys key, Set<AuditKind> kinds, Reading<Q, R> reading) {
+    <Q extends ApiMessage, R extends ApiMessage> void add(
+            ApiKeys key, Set<AuditKind> kinds, AuditExtractor<Q, R> auditExtractor) {
         boolean isRead = canRefuse || kinds.stream().anyMatch(trail::keeps);
-        entries.put(key, new Entry(kinds.stream().allMatch(AuditKind::isChange), isRead, erase(reading)));
+        entries.put(key, new Entry(kinds.stream().allMatch(AuditKind::isChange), isRead, erase(auditExtractor)));
     }
 
     // Safe as long as each key is registered with an extractor of its own message types, as for handlers.
     @SuppressWarnings("unchecked")
-    private static Reading<ApiMessage, ApiMessage> erase(Reading<? extends ApiMessage, ? extends ApiMessage> reading) {
-        return (Reading<ApiMessage, ApiMessage>) reading;
+    private static AuditExtractor<ApiMessage, ApiMessage> erase(
+            AuditExtractor<? extends ApiMessage, ? extends ApiMessage> auditExtractor) {
+        return (AuditExtractor<ApiMessage, ApiMessage>) auditExtractor;
     }
 
     /** Returns whether an extractor is registered for an API. */
@@ -71,11 +74,11 @@ public final class RequestAudit implements ApiWatch {
     }
 
     @Override
-    public Optional<AccessRefused> obstacle(ApiKeys key) {
+    public Optional<RequestDeniedException> obstacle(ApiKeys key) {
         Entry entry = entries.get(key);
         return entry == null || !entry.isChange()
                 ? Optional.empty()
-                : trail.obstacle().map(reason -> new AccessRefused(Errors.POLICY_VIOLATION, reason));
+                : trail.obstacle().map(reason -> new RequestDeniedException(Errors.POLICY_VIOLATION, reason));
     }
 
     @Override
@@ -93,7 +96,7 @@ public final class RequestAudit implements ApiWatch {
     void read(RequestContext context, ApiKeys key, ApiMessage request, ApiMessage answer) {
         Entry entry = entries.get(key);
         if (entry != null) {
-            entry.reading().read(request, answer, new Notes(trail, context));
+            entry.reading().read(request, answer, new RequestAuditRecorder(trail, context));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.api.connection;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
 import org.apache.kafka.common.protocol.ApiKeys;
 
@@ -11,7 +11,7 @@ public final class ConnectionApis {
 
     public static void addTo(ApiTable.Builder apis, ClusterView cluster, int nodeId) {
         apis.addDescribing(ApiKeys.API_VERSIONS, 0, 5, table -> new ApiVersionsHandler(table, cluster, nodeId))
-                .add(ApiKeys.SASL_HANDSHAKE, 0, 1, Need.nothing(), new SaslHandshakeHandler())
-                .add(ApiKeys.SASL_AUTHENTICATE, 0, 2, Need.nothing(), new SaslAuthenticateHandler());
+                .add(ApiKeys.SASL_HANDSHAKE, 0, 1, RequiredPermission.nothing(), new SaslHandshakeHandler())
+                .add(ApiKeys.SASL_AUTHENTICATE, 0, 2, RequiredPermission.nothing(), new SaslAuthenticateHandler());
     }
 }

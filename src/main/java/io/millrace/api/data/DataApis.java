@@ -4,7 +4,7 @@ import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.CLUSTER_ACTION;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.memory.HeapBudget;
@@ -41,33 +41,43 @@ public final class DataApis {
         FetchSessionCache sessions = new FetchSessionCache(
                 config.maxIncrementalFetchSessionCacheSlots(), heap.account(HeapUse.SESSIONS), clock, random);
         FetchHandler fetch =
-                new FetchHandler(new AllowedFetch(services.fetch(), cluster), sessions, config.fetchMaxBytes());
+                new FetchHandler(new AuthorizedFetch(services.fetch(), cluster), sessions, config.fetchMaxBytes());
         apis.add(
                         ApiKeys.PRODUCE,
                         3,
                         13,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new HintedProduceHandler(new ProduceHandler(services.produce(), cluster), cluster))
-                .add(ApiKeys.FETCH, 4, 18, Need.nothing(), new HintedFetchHandler(fetch, cluster))
-                .add(ApiKeys.LIST_OFFSETS, 1, 11, Need.nothing(), new ListOffsetsHandler(services.offsets()))
-                .add(ApiKeys.DELETE_RECORDS, 0, 2, Need.nothing(), new DeleteRecordsHandler(services.offsets()))
+                .add(ApiKeys.FETCH, 4, 18, RequiredPermission.nothing(), new HintedFetchHandler(fetch, cluster))
+                .add(
+                        ApiKeys.LIST_OFFSETS,
+                        1,
+                        11,
+                        RequiredPermission.nothing(),
+                        new ListOffsetsHandler(services.offsets()))
+                .add(
+                        ApiKeys.DELETE_RECORDS,
+                        0,
+                        2,
+                        RequiredPermission.nothing(),
+                        new DeleteRecordsHandler(services.offsets()))
                 .add(
                         ApiKeys.OFFSET_FOR_LEADER_EPOCH,
                         2,
                         4,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new OffsetForLeaderEpochHandler(services.offsets()))
                 .add(
                         ApiKeys.WRITE_TXN_MARKERS,
                         1,
                         2,
-                        Need.onCluster(ALTER, CLUSTER_ACTION),
+                        RequiredPermission.onCluster(ALTER, CLUSTER_ACTION),
                         new WriteTxnMarkersHandler(services.markers()))
                 .add(
                         ApiKeys.DESCRIBE_PRODUCERS,
                         0,
                         0,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new DescribeProducersHandler(services.producers()));
     }
 }

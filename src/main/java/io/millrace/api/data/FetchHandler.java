@@ -34,11 +34,11 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
     private static final short RACK_SINCE = 11;
     private static final short TOPIC_IDS_SINCE = 13;
 
-    private final AllowedFetch service;
+    private final AuthorizedFetch service;
     private final FetchSessionCache sessions;
     private final int maxBytes;
 
-    FetchHandler(AllowedFetch service, FetchSessionCache sessions, int maxBytes) {
+    FetchHandler(AuthorizedFetch service, FetchSessionCache sessions, int maxBytes) {
         this.service = service;
         this.sessions = sessions;
         this.maxBytes = maxBytes;
@@ -94,11 +94,11 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         return Future.succeededFuture(new FetchResponseData().setErrorCode(error.code()));
     }
 
-    private Future<FetchAnswer> fetch(RequestContext context, FetchRequestData request, FetchSession session) {
+    private Future<FetchResponseBuilder> fetch(RequestContext context, FetchRequestData request, FetchSession session) {
         List<FetchTarget> targets = session.targets();
         Optional<Errors> refusal = refusal(context, request);
         if (refusal.isPresent()) {
-            return Future.succeededFuture(FetchAnswer.refused(targets, refusal.get()));
+            return Future.succeededFuture(FetchResponseBuilder.refused(targets, refusal.get()));
         }
         FetchIsolation isolation = request.isolationLevel() == IsolationLevel.READ_COMMITTED.id()
                 ? FetchIsolation.LAST_STABLE_OFFSET
@@ -118,7 +118,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData, FetchResponseDa
         Future<List<Outcome<FetchedPartition>>> outcomes = reads.isEmpty()
                 ? Future.succeededFuture(List.of())
                 : service.fetch(context.access(), session.usesTopicIds(), targets, command);
-        return outcomes.map(found -> FetchAnswer.of(targets, found, isolation, session.usesTopicIds()));
+        return outcomes.map(found -> FetchResponseBuilder.of(targets, found, isolation, session.usesTopicIds()));
     }
 
     private static Optional<Errors> refusal(RequestContext context, FetchRequestData request) {

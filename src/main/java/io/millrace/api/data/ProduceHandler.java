@@ -9,8 +9,8 @@ import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.security.access.Access;
 import io.millrace.service.data.AppendCommand;
 import io.millrace.service.data.AppendReply;
@@ -52,8 +52,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private static final short TOPIC_IDS_SINCE = 13;
     private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
 
-    private static final Refusal NOT_ALLOWED =
-            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to write to this topic.");
+    private static final OperationError NOT_ALLOWED = new OperationError(
+            OperationError.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to write to this topic.");
 
     private final ProduceService service;
     private final ClusterView cluster;
@@ -73,7 +73,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
             return answer(context, request, refuseAll(request));
         }
         List<AppendCommand> commands = new ArrayList<>();
-        List<Optional<Refusal>> refusals = new ArrayList<>();
+        List<Optional<OperationError>> refusals = new ArrayList<>();
         for (TopicProduceData topic : request.topicData()) {
             boolean allowed = mayWrite(context, topic);
             for (PartitionProduceData partition : topic.partitionData()) {
@@ -81,7 +81,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
                 if (!transactional && ProducedRecords.isTransactional(records)) {
                     return answer(context, request, refuseAll(request));
                 }
-                Optional<Refusal> refusal =
+                Optional<OperationError> refusal =
                         allowed ? refusal(context.apiVersion(), topic, records) : Optional.of(NOT_ALLOWED);
                 refusals.add(refusal);
                 if (refusal.isEmpty()) {
@@ -120,7 +120,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private static void sendToOthers(RequestContext context, List<Outcome<AppendReply>> outcomes) {
         for (Outcome<AppendReply> outcome : outcomes) {
             if (outcome instanceof Outcome.Refused<AppendReply> refused
-                    && refused.refusal().reason() == Refusal.Reason.SEPARATED) {
+                    && refused.refusal().reason() == OperationError.Reason.SEPARATED) {
                 context.closeConnection(refused.refusal().message());
                 return;
             }
@@ -136,9 +136,9 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
         return partition.records() instanceof MemoryRecords records ? records.buffer() : NO_RECORDS;
     }
 
-    private static Optional<Refusal> refusal(short version, TopicProduceData topic, ByteBuffer records) {
+    private static Optional<OperationError> refusal(short version, TopicProduceData topic, ByteBuffer records) {
         if (version >= TOPIC_IDS_SINCE && topic.topicId().equals(Uuid.ZERO_UUID)) {
-            return Optional.of(new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "the topic ID is zero"));
+            return Optional.of(new OperationError(OperationError.Reason.UNKNOWN_TOPIC_ID, "the topic ID is zero"));
         }
         return ProducedRecords.refusal(records, version);
     }
@@ -146,16 +146,16 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     private static ProduceResponseData response(
             short version,
             ProduceRequestData request,
-            List<Optional<Refusal>> refusals,
+            List<Optional<OperationError>> refusals,
             List<Outcome<AppendReply>> outcomes) {
-        Iterator<Optional<Refusal>> refusal = refusals.iterator();
+        Iterator<Optional<OperationError>> refusal = refusals.iterator();
         Iterator<Outcome<AppendReply>> outcome = outcomes.iterator();
         ProduceResponseData response = new ProduceResponseData();
         for (TopicProduceData topic : request.topicData()) {
             List<PartitionProduceResponse> partitions =
                     new ArrayList<>(topic.partitionData().size());
             for (PartitionProduceData partition : topic.partitionData()) {
-                Optional<Refusal> refused = refusal.next();
+                Optional<OperationError> refused = refusal.next();
                 partitions.add(
                         refused.isPresent()
                                 ? refused(partition.index(), refused.get())
@@ -172,13 +172,13 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
 
     private static PartitionProduceResponse answered(short version, int partition, Outcome<AppendReply> outcome) {
         if (outcome instanceof Outcome.Refused<AppendReply> refused) {
-            Refusal refusal = refused.refusal();
+            OperationError operationError = refused.refusal();
             // Without a log start offset, the Java client retries UNKNOWN_PRODUCER_ID with the same epoch until it
             // times out.
-            return error(partition, errorIn(version, refusal))
-                    .setLogStartOffset(refusal.reason() == Refusal.Reason.UNKNOWN_PRODUCER_ID ? 0 : -1)
-                    .setErrorMessage(refusal.message())
-                    .setRecordErrors(refusal.faults().stream()
+            return error(partition, errorIn(version, operationError))
+                    .setLogStartOffset(operationError.reason() == OperationError.Reason.UNKNOWN_PRODUCER_ID ? 0 : -1)
+                    .setErrorMessage(operationError.message())
+                    .setRecordErrors(operationError.faults().stream()
                             .map(fault -> new BatchIndexAndErrorMessage()
                                     .setBatchIndex(fault.index())
                                     .setBatchIndexErrorMessage(fault.message()))
@@ -193,22 +193,22 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResp
     }
 
     /** Maps transaction errors that older clients would treat as fatal. */
-    private static Errors errorIn(short version, Refusal refusal) {
-        boolean known = switch (refusal.reason()) {
+    private static Errors errorIn(short version, OperationError operationError) {
+        boolean known = switch (operationError.reason()) {
             case TRANSACTION_ABORTABLE -> version >= ABORTABLE_SINCE;
             case CONCURRENT_TRANSACTIONS -> version >= ADDS_PARTITIONS_SINCE;
             default -> true;
         };
         if (known) {
-            return ErrorCodes.of(refusal.reason());
+            return ErrorCodes.of(operationError.reason());
         }
-        return refusal.reason() == Refusal.Reason.TRANSACTION_ABORTABLE
+        return operationError.reason() == OperationError.Reason.TRANSACTION_ABORTABLE
                 ? Errors.INVALID_TXN_STATE
                 : Errors.NOT_ENOUGH_REPLICAS;
     }
 
-    private static PartitionProduceResponse refused(int partition, Refusal refusal) {
-        return error(partition, ErrorCodes.of(refusal.reason())).setErrorMessage(refusal.message());
+    private static PartitionProduceResponse refused(int partition, OperationError operationError) {
+        return error(partition, ErrorCodes.of(operationError.reason())).setErrorMessage(operationError.message());
     }
 
     private static PartitionProduceResponse error(int partition, Errors error) {

@@ -1,7 +1,7 @@
 package io.millrace.api.data;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -28,7 +28,7 @@ final class ProducedRecords {
     private ProducedRecords() {}
 
     /** Returns the reason for rejecting the records; empty if they may be appended. */
-    static Optional<Refusal> refusal(ByteBuffer records, short version) {
+    static Optional<OperationError> refusal(ByteBuffer records, short version) {
         int start = records.position();
         if (records.remaining() < HEADER_BYTES) {
             return refuse(
@@ -69,7 +69,7 @@ final class ProducedRecords {
         return (int) crc.getValue() == records.getInt(records.position() + CRC_POSITION);
     }
 
-    private static Optional<Refusal> attributesRefusal(short attributes, short version) {
+    private static Optional<OperationError> attributesRefusal(short attributes, short version) {
         if ((attributes & COMPRESSION_MASK) == ZSTD && version < ZSTD_SINCE_VERSION) {
             return refuse(
                     Reason.UNSUPPORTED_COMPRESSION_TYPE,
@@ -84,7 +84,7 @@ final class ProducedRecords {
                 && (records.getShort(records.position() + ATTRIBUTES_POSITION) & TRANSACTIONAL_FLAG) != 0;
     }
 
-    private static Optional<Refusal> refuse(Reason reason, String message) {
-        return Optional.of(new Refusal(reason, message));
+    private static Optional<OperationError> refuse(Reason reason, String message) {
+        return Optional.of(new OperationError(reason, message));
     }
 }

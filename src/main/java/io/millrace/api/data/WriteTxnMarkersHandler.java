@@ -3,7 +3,7 @@ package io.millrace.api.data;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.service.transaction.TransactionMarker;
 import io.millrace.service.transaction.TransactionMarkers;
@@ -53,8 +53,8 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequestD
         return markers.write(outcome).map(refusals -> answer(marker, refusals));
     }
 
-    private static WritableTxnMarkerResult answer(WritableTxnMarker marker, List<Optional<Refusal>> refusals) {
-        Iterator<Optional<Refusal>> next = refusals.iterator();
+    private static WritableTxnMarkerResult answer(WritableTxnMarker marker, List<Optional<OperationError>> refusals) {
+        Iterator<Optional<OperationError>> next = refusals.iterator();
         WritableTxnMarkerResult result = new WritableTxnMarkerResult().setProducerId(marker.producerId());
         for (WritableTxnMarkerTopic topic : marker.topics()) {
             List<WritableTxnMarkerPartitionResult> partitions = new ArrayList<>();

@@ -4,8 +4,8 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.security.access.Access;
@@ -91,9 +91,9 @@ final class ConsumerGroupHeartbeatHandler
                 .setPartitions(topic.partitions());
     }
 
-    private static ConsumerGroupHeartbeatResponseData refused(Refusal refusal) {
+    private static ConsumerGroupHeartbeatResponseData refused(OperationError operationError) {
         return new ConsumerGroupHeartbeatResponseData()
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 }

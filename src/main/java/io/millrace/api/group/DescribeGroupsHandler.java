@@ -7,9 +7,9 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.AuthorizedOperations;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.DescribeGroup.DescribedMember;
 import io.millrace.service.group.GroupService;
@@ -86,14 +86,14 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                 .setMemberAssignment(member.assignment().array());
     }
 
-    private static DescribedGroup failed(int version, String groupId, int operations, Refusal refusal) {
+    private static DescribedGroup failed(int version, String groupId, int operations, OperationError operationError) {
         DescribedGroup group = new DescribedGroup().setGroupId(groupId);
-        if (refusal.reason() != Reason.GROUP_ID_NOT_FOUND) {
-            return group.setErrorCode(ErrorCodes.of(refusal.reason()).code());
+        if (operationError.reason() != Reason.GROUP_ID_NOT_FOUND) {
+            return group.setErrorCode(ErrorCodes.of(operationError.reason()).code());
         }
         group.setGroupState(DEAD);
         return version < NOT_FOUND_SINCE
                 ? group.setAuthorizedOperations(operations)
-                : group.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code()).setErrorMessage(refusal.message());
+                : group.setErrorCode(Errors.GROUP_ID_NOT_FOUND.code()).setErrorMessage(operationError.message());
     }
 }

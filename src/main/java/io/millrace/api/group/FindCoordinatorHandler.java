@@ -3,14 +3,14 @@ package io.millrace.api.group;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.AdvertisedAddress;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.cluster.BrokerRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.service.metadata.CoordinatorLookup;
 import io.vertx.core.Future;
@@ -60,8 +60,10 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     private Future<Coordinator> find(RequestContext context, byte keyType, String key) {
         ResourceKind kind = keyType == TRANSACTION ? TRANSACTIONAL_ID : ResourceKind.GROUP;
         if (!context.may(DESCRIBE, kind, key)) {
-            return Future.succeededFuture(
-                    failed(key, AccessRefused.error(kind), AccessRefused.complaint(context, DESCRIBE, kind, key)));
+            return Future.succeededFuture(failed(
+                    key,
+                    RequestDeniedException.error(kind),
+                    RequestDeniedException.complaint(context, DESCRIBE, kind, key)));
         }
         if (keyType == GROUP || keyType == TRANSACTION) {
             return (keyType == GROUP ? lookup.ofGroup(key) : lookup.ofTransaction(key))
@@ -83,12 +85,12 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
     }
 
     /** A producer keeps retrying on the same connection; only closing it sends the producer to another broker. */
-    private static Coordinator failed(RequestContext context, String key, Refusal refusal) {
-        if (refusal.reason() == Refusal.Reason.SEPARATED) {
-            context.closeConnection(refusal.message());
-            return failed(key, Errors.COORDINATOR_NOT_AVAILABLE, refusal.message());
+    private static Coordinator failed(RequestContext context, String key, OperationError operationError) {
+        if (operationError.reason() == OperationError.Reason.SEPARATED) {
+            context.closeConnection(operationError.message());
+            return failed(key, Errors.COORDINATOR_NOT_AVAILABLE, operationError.message());
         }
-        return failed(key, ErrorCodes.of(refusal.reason()), refusal.message());
+        return failed(key, ErrorCodes.of(operationError.reason()), operationError.message());
     }
 
     private static Coordinator failed(String key, Errors error, String message) {

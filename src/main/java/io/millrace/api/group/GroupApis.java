@@ -9,7 +9,7 @@ import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.metadata.CoordinatorLookup;
@@ -29,67 +29,67 @@ public final class GroupApis {
 
     public static void addTo(
             ApiTable.Builder apis, CoordinatorLookup coordinators, GroupService groups, ClusterView cluster) {
-        apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, Need.nothing(), new FindCoordinatorHandler(coordinators))
+        apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, RequiredPermission.nothing(), new FindCoordinatorHandler(coordinators))
                 .add(
                         ApiKeys.JOIN_GROUP,
                         0,
                         9,
-                        Need.on(READ, GROUP, JoinGroupRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, JoinGroupRequestData::groupId),
                         new JoinGroupHandler(groups))
                 .add(
                         ApiKeys.SYNC_GROUP,
                         0,
                         5,
-                        Need.on(READ, GROUP, SyncGroupRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, SyncGroupRequestData::groupId),
                         new SyncGroupHandler(groups))
                 .add(
                         ApiKeys.HEARTBEAT,
                         0,
                         4,
-                        Need.on(READ, GROUP, HeartbeatRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, HeartbeatRequestData::groupId),
                         new HeartbeatHandler(groups))
                 .add(
                         ApiKeys.LEAVE_GROUP,
                         0,
                         5,
-                        Need.on(READ, GROUP, LeaveGroupRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, LeaveGroupRequestData::groupId),
                         new LeaveGroupHandler(groups))
                 .add(
                         ApiKeys.OFFSET_COMMIT,
                         2,
                         10,
-                        Need.on(READ, GROUP, OffsetCommitRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, OffsetCommitRequestData::groupId),
                         new OffsetCommitHandler(groups, cluster))
                 .add(
                         ApiKeys.TXN_OFFSET_COMMIT,
                         0,
                         6,
-                        Need.on(WRITE, TRANSACTIONAL_ID, TxnOffsetCommitRequestData::transactionalId)
-                                .and(Need.on(READ, GROUP, TxnOffsetCommitRequestData::groupId)),
+                        RequiredPermission.on(WRITE, TRANSACTIONAL_ID, TxnOffsetCommitRequestData::transactionalId)
+                                .and(RequiredPermission.on(READ, GROUP, TxnOffsetCommitRequestData::groupId)),
                         new TxnOffsetCommitHandler(groups, cluster))
-                .add(ApiKeys.OFFSET_FETCH, 1, 10, Need.nothing(), new OffsetFetchHandler(groups, cluster))
+                .add(ApiKeys.OFFSET_FETCH, 1, 10, RequiredPermission.nothing(), new OffsetFetchHandler(groups, cluster))
                 .add(
                         ApiKeys.OFFSET_DELETE,
                         0,
                         0,
-                        Need.on(DELETE, GROUP, OffsetDeleteRequestData::groupId),
+                        RequiredPermission.on(DELETE, GROUP, OffsetDeleteRequestData::groupId),
                         new OffsetDeleteHandler(groups, cluster))
-                .add(ApiKeys.DESCRIBE_GROUPS, 0, 6, Need.nothing(), new DescribeGroupsHandler(groups))
-                .add(ApiKeys.LIST_GROUPS, 0, 5, Need.nothing(), new ListGroupsHandler(groups))
-                .add(ApiKeys.DELETE_GROUPS, 0, 3, Need.nothing(), new DeleteGroupsHandler(groups))
+                .add(ApiKeys.DESCRIBE_GROUPS, 0, 6, RequiredPermission.nothing(), new DescribeGroupsHandler(groups))
+                .add(ApiKeys.LIST_GROUPS, 0, 5, RequiredPermission.nothing(), new ListGroupsHandler(groups))
+                .add(ApiKeys.DELETE_GROUPS, 0, 3, RequiredPermission.nothing(), new DeleteGroupsHandler(groups))
                 .add(
                         ApiKeys.CONSUMER_GROUP_HEARTBEAT,
                         0,
                         1,
-                        Need.on(READ, GROUP, ConsumerGroupHeartbeatRequestData::groupId)
-                                .and(Need.onEach(
+                        RequiredPermission.on(READ, GROUP, ConsumerGroupHeartbeatRequestData::groupId)
+                                .and(RequiredPermission.onEach(
                                         DESCRIBE, TOPIC, ConsumerGroupHeartbeatRequestData::subscribedTopicNames)),
                         new ConsumerGroupHeartbeatHandler(groups))
                 .add(
                         ApiKeys.CONSUMER_GROUP_DESCRIBE,
                         0,
                         1,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new ConsumerGroupDescribeHandler(groups, cluster));
     }
 }

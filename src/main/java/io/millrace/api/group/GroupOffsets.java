@@ -4,8 +4,8 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AskedTopics;
 import io.millrace.api.ErrorCodes;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.TopicRegistration;
@@ -36,11 +36,11 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class GroupOffsets {
     private final GroupService groups;
-    private final AskedTopics asked;
+    private final RequestTopicResolver asked;
     private final boolean requireStable;
     private final boolean topicsById;
 
-    GroupOffsets(GroupService groups, AskedTopics asked, boolean requireStable, boolean topicsById) {
+    GroupOffsets(GroupService groups, RequestTopicResolver asked, boolean requireStable, boolean topicsById) {
         this.groups = groups;
         this.asked = asked;
         this.requireStable = requireStable;

@@ -3,8 +3,8 @@ package io.millrace.api.group;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.JoinGroup.JoinedMember;
 import io.millrace.coordinator.group.event.MemberProtocol;
@@ -72,8 +72,8 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData, JoinGro
     }
 
     /** An unavailable coordinator returns no member ID; a rejection echoes the requested one. */
-    private static String memberId(JoinGroupRequestData request, Refusal refusal) {
-        return switch (refusal.reason()) {
+    private static String memberId(JoinGroupRequestData request, OperationError operationError) {
+        return switch (operationError.reason()) {
             case NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, UNKNOWN_SERVER_ERROR -> "";
             default -> request.memberId();
         };

@@ -3,9 +3,9 @@ package io.millrace.api.group;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
@@ -54,7 +54,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
 
     @Override
     public Future<OffsetCommitResponseData> handle(RequestContext context, OffsetCommitRequestData request) {
-        AskedTopics asked = new AskedTopics(cluster.image(), context);
+        RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
         boolean hidden = context.apiVersion() >= TOPIC_IDS_SINCE
                 && request.topics().stream().anyMatch(topic -> asked.hides(topic.topicId()));
         return hidden
@@ -79,17 +79,19 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
 
     /** @param owned the topics whose existence may be revealed to the caller, regardless of its current permissions */
     private Future<OffsetCommitResponseData> commit(
-            RequestContext context, OffsetCommitRequestData request, AskedTopics asked, Set<TopicId> owned) {
+            RequestContext context, OffsetCommitRequestData request, RequestTopicResolver asked, Set<TopicId> owned) {
         OffsetCommitResponseData response = new OffsetCommitResponseData();
         boolean byId = context.apiVersion() >= TOPIC_IDS_SINCE;
-        CommitDraft draft = new CommitDraft(byId);
+        PendingOffsetCommit draft = new PendingOffsetCommit(byId);
         for (OffsetCommitRequestTopic topic : request.topics()) {
             boolean lost = owned.contains(TopicIds.of(topic.topicId())) && asked.hides(topic.topicId());
             response.topics()
                     .add(answer(
                             draft,
                             topic,
-                            lost ? AskedTopics.refused() : asked.find(READ, byId, topic.name(), topic.topicId())));
+                            lost
+                                    ? RequestTopicResolver.refused()
+                                    : asked.find(READ, byId, topic.name(), topic.topicId())));
         }
         if (draft.positions().isEmpty()) {
             return Future.succeededFuture(response);
@@ -114,7 +116,7 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData, O
     }
 
     private static OffsetCommitResponseTopic answer(
-            CommitDraft draft, OffsetCommitRequestTopic topic, Outcome<TopicRegistration> registration) {
+            PendingOffsetCommit draft, OffsetCommitRequestTopic topic, Outcome<TopicRegistration> registration) {
         OffsetCommitResponseTopic answer =
                 new OffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
         for (OffsetCommitRequestPartition partition : topic.partitions()) {

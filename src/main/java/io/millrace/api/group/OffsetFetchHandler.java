@@ -1,8 +1,8 @@
 package io.millrace.api.group;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.cluster.ClusterView;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
@@ -43,7 +43,7 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData, Off
         int version = context.apiVersion();
         boolean requireStable = version >= REQUIRE_STABLE_SINCE && request.requireStable();
         GroupOffsets offsets = new GroupOffsets(
-                groups, new AskedTopics(cluster.image(), context), requireStable, version >= TOPIC_IDS_SINCE);
+                groups, new RequestTopicResolver(cluster.image(), context), requireStable, version >= TOPIC_IDS_SINCE);
         if (version < MANY_GROUPS_SINCE) {
             OffsetFetchRequestGroup asked = asGroup(request);
             return offsets.fetch(asked).map(group -> single(version, asked, group));

@@ -3,9 +3,9 @@ package io.millrace.api.group;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
@@ -46,9 +46,9 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     public Future<TxnOffsetCommitResponseData> handle(RequestContext context, TxnOffsetCommitRequestData request) {
         int version = context.apiVersion();
         TxnOffsetCommitResponseData response = new TxnOffsetCommitResponseData();
-        AskedTopics asked = new AskedTopics(cluster.image(), context);
+        RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
         boolean byId = version >= TOPIC_IDS_SINCE;
-        CommitDraft draft = new CommitDraft(byId);
+        PendingOffsetCommit draft = new PendingOffsetCommit(byId);
         for (TxnOffsetCommitRequestTopic topic : request.topics()) {
             response.topics().add(answer(draft, topic, asked.find(READ, byId, topic.name(), topic.topicId())));
         }
@@ -71,7 +71,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequestD
     }
 
     private static TxnOffsetCommitResponseTopic answer(
-            CommitDraft draft, TxnOffsetCommitRequestTopic topic, Outcome<TopicRegistration> registration) {
+            PendingOffsetCommit draft, TxnOffsetCommitRequestTopic topic, Outcome<TopicRegistration> registration) {
         TxnOffsetCommitResponseTopic answer =
                 new TxnOffsetCommitResponseTopic().setName(topic.name()).setTopicId(topic.topicId());
         for (TxnOffsetCommitRequestPartition partition : topic.partitions()) {

@@ -1,7 +1,7 @@
 package io.millrace.api.share;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.share.Acknowledgement;
 import io.millrace.coordinator.share.Acknowledgement.Verdict;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.share.ShareOffsets;
 import io.vertx.core.Future;
@@ -26,8 +26,8 @@ import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData.AlterS
 /** AlterShareGroupOffsets (key 91), version 0 (KIP-932), for empty groups. Creates the group if it does not exist. */
 final class AlterShareGroupOffsetsHandler
         implements ApiHandler<AlterShareGroupOffsetsRequestData, AlterShareGroupOffsetsResponseData> {
-    private static final Refusal NOT_ALLOWED =
-            new Refusal(Refusal.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
+    private static final OperationError NOT_ALLOWED = new OperationError(
+            OperationError.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
 
     private final ShareOffsets offsets;
     private final ClusterView cluster;
@@ -41,7 +41,7 @@ final class AlterShareGroupOffsetsHandler
     public Future<AlterShareGroupOffsetsResponseData> handle(
             RequestContext context, AlterShareGroupOffsetsRequestData request) {
         Map<TopicPartition, Long> wanted = new LinkedHashMap<>();
-        Map<TopicPartition, Optional<Refusal>> refused = new LinkedHashMap<>();
+        Map<TopicPartition, Optional<OperationError>> refused = new LinkedHashMap<>();
         for (AlterShareGroupOffsetsRequestTopic topic : request.topics()) {
             boolean allowed = context.may(READ, TOPIC, topic.topicName());
             for (AlterShareGroupOffsetsRequestPartition partition : topic.partitions()) {
@@ -54,27 +54,27 @@ final class AlterShareGroupOffsetsHandler
             }
         }
         return offsets.alter(request.groupId(), wanted).map(outcome -> {
-            if (outcome instanceof Outcome.Refused<Map<TopicPartition, Optional<Refusal>>> whole) {
+            if (outcome instanceof Outcome.Refused<Map<TopicPartition, Optional<OperationError>>> whole) {
                 return new AlterShareGroupOffsetsResponseData()
                         .setErrorCode(ErrorCodes.of(whole.refusal().reason()).code())
                         .setErrorMessage(whole.refusal().message());
             }
-            Map<TopicPartition, Optional<Refusal>> answers =
-                    new LinkedHashMap<>(((Outcome.Done<Map<TopicPartition, Optional<Refusal>>>) outcome).value());
+            Map<TopicPartition, Optional<OperationError>> answers = new LinkedHashMap<>(
+                    ((Outcome.Done<Map<TopicPartition, Optional<OperationError>>>) outcome).value());
             answers.putAll(refused);
             return answer(context, answers);
         });
     }
 
     private AlterShareGroupOffsetsResponseData answer(
-            RequestContext context, Map<TopicPartition, Optional<Refusal>> answers) {
+            RequestContext context, Map<TopicPartition, Optional<OperationError>> answers) {
         AlterShareGroupOffsetsResponseData response = new AlterShareGroupOffsetsResponseData();
         answers.forEach((partition, refusal) -> {
             AlterShareGroupOffsetsResponseTopic topic = response.responses().find(partition.topic());
             if (topic == null) {
                 AlterShareGroupOffsetsResponseTopic made =
                         new AlterShareGroupOffsetsResponseTopic().setTopicName(partition.topic());
-                made.setTopicId(new AskedTopics(cluster.image(), context).idOf(partition.topic()));
+                made.setTopicId(new RequestTopicResolver(cluster.image(), context).idOf(partition.topic()));
                 response.responses().add(made);
                 topic = made;
             }
@@ -82,7 +82,8 @@ final class AlterShareGroupOffsetsHandler
                     .add(new AlterShareGroupOffsetsResponsePartition()
                             .setPartitionIndex(partition.partition())
                             .setErrorCode(ErrorCodes.of(refusal).code())
-                            .setErrorMessage(refusal.map(Refusal::message).orElse(null)));
+                            .setErrorMessage(
+                                    refusal.map(OperationError::message).orElse(null)));
         });
         return response;
     }

@@ -8,8 +8,8 @@ import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.share.ShareOffsets;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -48,30 +48,30 @@ final class DeleteShareGroupOffsetsHandler
             }
         }
         return offsets.delete(request.groupId(), wanted)
-                .map(outcome -> outcome instanceof Outcome.Done<Map<String, Optional<Refusal>>> done
+                .map(outcome -> outcome instanceof Outcome.Done<Map<String, Optional<OperationError>>> done
                         ? answer(done.value(), hidden)
-                        : refused(((Outcome.Refused<Map<String, Optional<Refusal>>>) outcome).refusal()));
+                        : refused(((Outcome.Refused<Map<String, Optional<OperationError>>>) outcome).refusal()));
     }
 
-    private static DeleteShareGroupOffsetsResponseData refused(Refusal refusal) {
+    private static DeleteShareGroupOffsetsResponseData refused(OperationError operationError) {
         return new DeleteShareGroupOffsetsResponseData()
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 
     private DeleteShareGroupOffsetsResponseData answer(
-            Map<String, Optional<Refusal>> answers, List<DeleteShareGroupOffsetsResponseTopic> hidden) {
+            Map<String, Optional<OperationError>> answers, List<DeleteShareGroupOffsetsResponseTopic> hidden) {
         List<DeleteShareGroupOffsetsResponseTopic> all = new ArrayList<>();
         answers.forEach((name, refusal) -> all.add(topic(name, refusal)));
         all.addAll(hidden);
         return new DeleteShareGroupOffsetsResponseData().setResponses(all);
     }
 
-    private DeleteShareGroupOffsetsResponseTopic topic(String name, Optional<Refusal> refusal) {
+    private DeleteShareGroupOffsetsResponseTopic topic(String name, Optional<OperationError> refusal) {
         DeleteShareGroupOffsetsResponseTopic topic = new DeleteShareGroupOffsetsResponseTopic()
                 .setTopicName(name)
                 .setErrorCode(ErrorCodes.of(refusal).code())
-                .setErrorMessage(refusal.map(Refusal::message).orElse(null));
+                .setErrorMessage(refusal.map(OperationError::message).orElse(null));
         cluster.image().topic(name).ifPresent(known -> topic.setTopicId(TopicIds.wire(known.id())));
         return topic;
     }

@@ -8,8 +8,8 @@ import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.share.ShareOffsets;
 import io.millrace.share.ShareOffsets.Position;
@@ -87,14 +87,14 @@ final class DescribeShareGroupOffsetsHandler
     }
 
     /** As in Kafka, a group that does not exist has no offsets. */
-    private static DescribeShareGroupOffsetsResponseGroup refused(String groupId, Refusal refusal) {
-        if (refusal.reason() == Refusal.Reason.GROUP_ID_NOT_FOUND) {
+    private static DescribeShareGroupOffsetsResponseGroup refused(String groupId, OperationError operationError) {
+        if (operationError.reason() == OperationError.Reason.GROUP_ID_NOT_FOUND) {
             return answer(groupId, List.of(), List.of());
         }
         return new DescribeShareGroupOffsetsResponseGroup()
                 .setGroupId(groupId)
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 
     private static DescribeShareGroupOffsetsResponseGroup answer(

@@ -6,10 +6,10 @@ import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
 import io.millrace.api.data.CurrentLeaders;
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.share.Acknowledgement;
-import io.millrace.share.SharePlace;
+import io.millrace.share.SharePartitionId;
 import io.millrace.share.ShareReply;
 import io.millrace.share.ShareRequest;
 import io.millrace.share.ShareService;
@@ -46,10 +46,10 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 || request.groupId().isEmpty()
                 || request.memberId() == null
                 || request.memberId().isEmpty()) {
-            return Future.succeededFuture(refused(
-                    new Refusal(Refusal.Reason.INVALID_REQUEST, "The group ID and the member ID must not be empty.")));
+            return Future.succeededFuture(refused(new OperationError(
+                    OperationError.Reason.INVALID_REQUEST, "The group ID and the member ID must not be empty.")));
         }
-        Map<SharePlace, Optional<Refusal>> answers = new LinkedHashMap<>();
+        Map<SharePartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
         ShareRequest command = command(context, request, answers);
         return shares.acknowledge(command).map(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareReply> refused) {
@@ -62,11 +62,13 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     }
 
     private static ShareRequest command(
-            RequestContext context, ShareAcknowledgeRequestData request, Map<SharePlace, Optional<Refusal>> malformed) {
-        Map<SharePlace, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
+            RequestContext context,
+            ShareAcknowledgeRequestData request,
+            Map<SharePartitionId, Optional<OperationError>> malformed) {
+        Map<SharePartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
         for (AcknowledgeTopic topic : request.topics()) {
             for (AcknowledgePartition partition : topic.partitions()) {
-                SharePlace place = new SharePlace(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                SharePartitionId place = new SharePartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
                 AcknowledgementBatches batches =
                         new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
                 partition
@@ -92,14 +94,14 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
                 acknowledgements);
     }
 
-    private static ShareAcknowledgeResponseData refused(Refusal refusal) {
+    private static ShareAcknowledgeResponseData refused(OperationError operationError) {
         return new ShareAcknowledgeResponseData()
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 
     private ShareAcknowledgeResponseData answer(
-            RequestContext context, int lockMs, Map<SharePlace, Optional<Refusal>> answers) {
+            RequestContext context, int lockMs, Map<SharePartitionId, Optional<OperationError>> answers) {
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData().setAcquisitionLockTimeoutMs(lockMs);
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         answers.forEach((place, refusal) -> {

@@ -7,7 +7,7 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
 import io.millrace.service.group.GroupService;
 import io.millrace.share.ShareOffsets;
@@ -43,11 +43,16 @@ public final class ShareApis {
                         ApiKeys.SHARE_GROUP_HEARTBEAT,
                         1,
                         1,
-                        Need.on(READ, GROUP, ShareGroupHeartbeatRequestData::groupId)
-                                .and(Need.onEach(
+                        RequiredPermission.on(READ, GROUP, ShareGroupHeartbeatRequestData::groupId)
+                                .and(RequiredPermission.onEach(
                                         DESCRIBE, TOPIC, ShareGroupHeartbeatRequestData::subscribedTopicNames)),
                         new ShareGroupHeartbeatHandler(groups))
-                .add(ApiKeys.SHARE_GROUP_DESCRIBE, 1, 1, Need.nothing(), new ShareGroupDescribeHandler(groups, cluster))
+                .add(
+                        ApiKeys.SHARE_GROUP_DESCRIBE,
+                        1,
+                        1,
+                        RequiredPermission.nothing(),
+                        new ShareGroupDescribeHandler(groups, cluster))
                 .add(
                         ApiKeys.SHARE_FETCH,
                         1,
@@ -64,19 +69,19 @@ public final class ShareApis {
                         ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
                         0,
                         1,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new DescribeShareGroupOffsetsHandler(offsets))
                 .add(
                         ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
                         0,
                         0,
-                        Need.on(READ, GROUP, AlterShareGroupOffsetsRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, AlterShareGroupOffsetsRequestData::groupId),
                         new AlterShareGroupOffsetsHandler(offsets, cluster))
                 .add(
                         ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
                         0,
                         0,
-                        Need.on(DELETE, GROUP, DeleteShareGroupOffsetsRequestData::groupId),
+                        RequiredPermission.on(DELETE, GROUP, DeleteShareGroupOffsetsRequestData::groupId),
                         new DeleteShareGroupOffsetsHandler(offsets, cluster));
     }
 
@@ -84,7 +89,7 @@ public final class ShareApis {
      * Authorizes only the group; the handler rejects a missing group ID. Topics are authorized where the partitions are
      * served, because a session holds more topics than its requests name.
      */
-    private static <Q extends ApiMessage> Need<Q> ofGroup(Function<Q, @Nullable String> groupId) {
+    private static <Q extends ApiMessage> RequiredPermission<Q> ofGroup(Function<Q, @Nullable String> groupId) {
         return (context, request) -> {
             String group = groupId.apply(request);
             return group == null ? Optional.empty() : context.missing(READ, GROUP, group);

@@ -6,16 +6,16 @@ import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
 import io.millrace.api.data.CurrentLeaders;
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.share.Acknowledgement;
 import io.millrace.protocol.SliceRecords;
-import io.millrace.share.SharePlace;
+import io.millrace.share.ShareFetchParams;
+import io.millrace.share.ShareFetchResult;
+import io.millrace.share.SharePartitionId;
 import io.millrace.share.ShareReply;
 import io.millrace.share.ShareRequest;
 import io.millrace.share.ShareService;
-import io.millrace.share.ShareWishes;
-import io.millrace.share.SharedRecords;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -58,13 +58,14 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
     public Future<ShareFetchResponseData> handle(RequestContext context, ShareFetchRequestData request) {
         Optional<String> wrong = contradiction(request);
         if (wrong.isPresent()) {
-            return Future.succeededFuture(refused(new Refusal(Refusal.Reason.INVALID_REQUEST, wrong.get())));
+            return Future.succeededFuture(
+                    refused(new OperationError(OperationError.Reason.INVALID_REQUEST, wrong.get())));
         }
-        Map<SharePlace, Optional<Refusal>> malformed = new LinkedHashMap<>();
+        Map<SharePartitionId, Optional<OperationError>> malformed = new LinkedHashMap<>();
         ShareRequest command = command(context, request, malformed);
-        ShareWishes wishes = request.isRenewAck()
-                ? ShareWishes.NOTHING
-                : new ShareWishes(
+        ShareFetchParams wishes = request.isRenewAck()
+                ? ShareFetchParams.NOTHING
+                : new ShareFetchParams(
                         Math.max(0, request.maxWaitMs()),
                         request.minBytes(),
                         Math.min(Math.max(0, request.maxBytes()), maxBytes),
@@ -83,7 +84,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
             ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
             malformed.putAll(reply.acknowledged());
             // A session's first response lists every requested partition, as in Kafka.
-            List<SharePlace> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();
+            List<SharePartitionId> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();
             return answer(context, reply, malformed, named);
         });
     }
@@ -107,12 +108,14 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
     }
 
     private static ShareRequest command(
-            RequestContext context, ShareFetchRequestData request, Map<SharePlace, Optional<Refusal>> malformed) {
-        List<SharePlace> added = new ArrayList<>();
-        Map<SharePlace, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
+            RequestContext context,
+            ShareFetchRequestData request,
+            Map<SharePartitionId, Optional<OperationError>> malformed) {
+        List<SharePartitionId> added = new ArrayList<>();
+        Map<SharePartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
-                SharePlace place = new SharePlace(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                SharePartitionId place = new SharePartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
                 added.add(place);
                 AcknowledgementBatches batches =
                         new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
@@ -129,9 +132,9 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                 }
             }
         }
-        List<SharePlace> forgotten = request.forgottenTopicsData().stream()
+        List<SharePartitionId> forgotten = request.forgottenTopicsData().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new SharePlace(TopicIds.of(topic.topicId()), partition)))
+                        .map(partition -> new SharePartitionId(TopicIds.of(topic.topicId()), partition)))
                 .toList();
         return new ShareRequest(
                 request.groupId(),
@@ -145,18 +148,18 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                 acknowledgements);
     }
 
-    private static ShareFetchResponseData refused(Refusal refusal) {
+    private static ShareFetchResponseData refused(OperationError operationError) {
         return new ShareFetchResponseData()
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 
     private ShareFetchResponseData answer(
             RequestContext context,
             ShareReply reply,
-            Map<SharePlace, Optional<Refusal>> acknowledged,
-            List<SharePlace> named) {
-        Map<SharePlace, PartitionData> partitions = new LinkedHashMap<>();
+            Map<SharePartitionId, Optional<OperationError>> acknowledged,
+            List<SharePartitionId> named) {
+        Map<SharePartitionId, PartitionData> partitions = new LinkedHashMap<>();
         reply.records().forEach(records -> partitions.put(records.place(), partition(records)));
         named.forEach(place -> partitions.computeIfAbsent(place, ShareFetchHandler::nothing));
         acknowledged.forEach((place, refusal) -> {
@@ -193,7 +196,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         return response;
     }
 
-    private static PartitionData nothing(SharePlace place) {
+    private static PartitionData nothing(SharePartitionId place) {
         return new PartitionData().setPartitionIndex(place.partition()).setRecords(MemoryRecords.EMPTY);
     }
 
@@ -201,14 +204,14 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         return errorCode == Errors.NOT_LEADER_OR_FOLLOWER.code() || errorCode == Errors.FENCED_LEADER_EPOCH.code();
     }
 
-    private static PartitionData partition(SharedRecords records) {
+    private static PartitionData partition(ShareFetchResult records) {
         PartitionData partition =
                 new PartitionData().setPartitionIndex(records.place().partition());
         if (records.refusal().isPresent()) {
-            Refusal refusal = records.refusal().get();
+            OperationError operationError = records.refusal().get();
             return partition
-                    .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                    .setErrorMessage(refusal.message())
+                    .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                    .setErrorMessage(operationError.message())
                     .setRecords(MemoryRecords.EMPTY);
         }
         return partition

@@ -4,16 +4,16 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.AuthorizedOperations;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.service.group.GroupService;
@@ -29,8 +29,8 @@ import org.apache.kafka.common.protocol.Errors;
 /** ShareGroupDescribe (key 77), version 1 (KIP-932). Partitions of deleted topics are omitted. */
 final class ShareGroupDescribeHandler
         implements ApiHandler<ShareGroupDescribeRequestData, ShareGroupDescribeResponseData> {
-    private static final Refusal NO_GROUP_ID =
-            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
+    private static final OperationError NO_GROUP_ID =
+            new OperationError(OperationError.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
 
     private final GroupService groups;
     private final ClusterView cluster;
@@ -56,7 +56,7 @@ final class ShareGroupDescribeHandler
             return Future.succeededFuture(new DescribedGroup()
                     .setGroupId(groupId)
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage(AccessRefused.complaint(context, DESCRIBE, GROUP, groupId)));
+                    .setErrorMessage(RequestDeniedException.complaint(context, DESCRIBE, GROUP, groupId)));
         }
         if (groupId.isEmpty()) {
             return Future.succeededFuture(failed(groupId, NO_GROUP_ID));
@@ -117,10 +117,10 @@ final class ShareGroupDescribeHandler
                 .setPartitions(topic.partitions());
     }
 
-    private static DescribedGroup failed(String groupId, Refusal refusal) {
+    private static DescribedGroup failed(String groupId, OperationError operationError) {
         return new DescribedGroup()
                 .setGroupId(groupId)
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 }

@@ -5,8 +5,8 @@ import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
 import io.millrace.api.TopicIds;
 import io.millrace.api.group.ClientIdentities;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
@@ -59,9 +59,9 @@ final class ShareGroupHeartbeatHandler
         return response;
     }
 
-    private static ShareGroupHeartbeatResponseData refused(Refusal refusal) {
+    private static ShareGroupHeartbeatResponseData refused(OperationError operationError) {
         return new ShareGroupHeartbeatResponseData()
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 }

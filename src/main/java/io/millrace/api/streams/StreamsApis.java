@@ -4,7 +4,7 @@ import static io.millrace.security.access.Operation.READ;
 import static io.millrace.security.access.ResourceKind.GROUP;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.metadata.TopicService;
 import java.util.function.BooleanSupplier;
@@ -29,14 +29,14 @@ public final class StreamsApis {
                         ApiKeys.STREAMS_GROUP_HEARTBEAT,
                         0,
                         1,
-                        Need.on(READ, GROUP, StreamsGroupHeartbeatRequestData::groupId),
+                        RequiredPermission.on(READ, GROUP, StreamsGroupHeartbeatRequestData::groupId),
                         new StreamsGroupHeartbeatHandler(groups, new ApplicationTopics(topics)))
                 .addWhile(
                         known,
                         ApiKeys.STREAMS_GROUP_DESCRIBE,
                         0,
                         1,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new StreamsGroupDescribeHandler(groups));
     }
 }

@@ -4,13 +4,13 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.AuthorizedOperations;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
@@ -45,8 +45,8 @@ import org.apache.kafka.common.protocol.Errors;
 final class StreamsGroupDescribeHandler
         implements ApiHandler<StreamsGroupDescribeRequestData, StreamsGroupDescribeResponseData> {
     private static final byte NOT_STORED = 1;
-    private static final Refusal NO_GROUP_ID =
-            new Refusal(Refusal.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
+    private static final OperationError NO_GROUP_ID =
+            new OperationError(OperationError.Reason.INVALID_GROUP_ID, "The group ID must not be empty.");
 
     private final GroupService groups;
 
@@ -69,7 +69,7 @@ final class StreamsGroupDescribeHandler
             return Future.succeededFuture(new DescribedGroup()
                     .setGroupId(groupId)
                     .setErrorCode(Errors.GROUP_AUTHORIZATION_FAILED.code())
-                    .setErrorMessage(AccessRefused.complaint(context, DESCRIBE, GROUP, groupId)));
+                    .setErrorMessage(RequestDeniedException.complaint(context, DESCRIBE, GROUP, groupId)));
         }
         if (groupId.isEmpty()) {
             return Future.succeededFuture(failed(groupId, NO_GROUP_ID));
@@ -193,10 +193,10 @@ final class StreamsGroupDescribeHandler
                 .toList();
     }
 
-    private static DescribedGroup failed(String groupId, Refusal refusal) {
+    private static DescribedGroup failed(String groupId, OperationError operationError) {
         return new DescribedGroup()
                 .setGroupId(groupId)
-                .setErrorCode(ErrorCodes.of(refusal.reason()).code())
-                .setErrorMessage(refusal.message());
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
     }
 }

@@ -3,10 +3,10 @@ package io.millrace.api.streams;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Reply;
@@ -114,7 +114,8 @@ final class StreamsGroupHeartbeatHandler
                 .filter(name -> !context.may(DESCRIBE, TOPIC, name))
                 .findFirst()
                 .map(name -> refused(
-                        Errors.TOPIC_AUTHORIZATION_FAILED, AccessRefused.complaint(context, DESCRIBE, TOPIC, name)));
+                        Errors.TOPIC_AUTHORIZATION_FAILED,
+                        RequestDeniedException.complaint(context, DESCRIBE, TOPIC, name)));
     }
 
     private static void addTopics(Subtopology part, SortedSet<String> names) {

@@ -3,7 +3,7 @@ package io.millrace.api.telemetry;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.RequestContext;
 import io.millrace.cluster.ClusterView;
-import io.millrace.service.clients.WantedFigures;
+import io.millrace.service.clients.MergedMetricsSubscription;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -35,7 +35,7 @@ final class GetTelemetrySubscriptionsHandler
             RequestContext context, GetTelemetrySubscriptionsRequestData request) {
         boolean isNew = request.clientInstanceId().equals(Uuid.ZERO_UUID);
         Uuid instance = isNew ? new Uuid(random.nextLong(), random.nextLong()) : request.clientInstanceId();
-        WantedFigures wanted = TelemetryApis.wanted(cluster, context, instance);
+        MergedMetricsSubscription wanted = TelemetryApis.wanted(cluster, context, instance);
         return Future.succeededFuture(new GetTelemetrySubscriptionsResponseData()
                 .setClientInstanceId(instance)
                 .setSubscriptionId(wanted.id())

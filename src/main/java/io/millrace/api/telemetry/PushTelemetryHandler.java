@@ -3,8 +3,8 @@ package io.millrace.api.telemetry;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.RequestContext;
 import io.millrace.cluster.ClusterView;
-import io.millrace.service.clients.ClientFigures;
-import io.millrace.service.clients.WantedFigures;
+import io.millrace.service.clients.ClientMetricsStore;
+import io.millrace.service.clients.MergedMetricsSubscription;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -26,10 +26,10 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
     private static final Logger log = LoggerFactory.getLogger(PushTelemetryHandler.class);
 
     private final ClusterView cluster;
-    private final ClientFigures figures;
+    private final ClientMetricsStore figures;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    PushTelemetryHandler(ClusterView cluster, ClientFigures figures) {
+    PushTelemetryHandler(ClusterView cluster, ClientMetricsStore figures) {
         this.cluster = cluster;
         this.figures = figures;
     }
@@ -40,7 +40,7 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
         if (id.equals(Uuid.ZERO_UUID)) {
             return answer(Errors.INVALID_REQUEST);
         }
-        WantedFigures wanted = TelemetryApis.wanted(cluster, context, id);
+        MergedMetricsSubscription wanted = TelemetryApis.wanted(cluster, context, id);
         if (request.subscriptionId() != wanted.id()) {
             return answer(Errors.UNKNOWN_SUBSCRIPTION_ID);
         }
@@ -61,10 +61,10 @@ final class PushTelemetryHandler implements ApiHandler<PushTelemetryRequestData,
                                 instance,
                                 clientId,
                                 host,
-                                OtlpFigures.read(sent, request.compressionType()),
+                                OtlpMetricsDecoder.read(sent, request.compressionType()),
                                 wanted.intervalMs()),
                         true) // One at a time per event loop, because decoding takes many times the request's size in
-                              // memory.
+                // memory.
                 .map(taken -> taken ? new PushTelemetryResponseData() : dropped(context))
                 .recover(failure -> refuse(context, failure));
     }

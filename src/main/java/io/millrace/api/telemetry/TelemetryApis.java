@@ -1,12 +1,12 @@
 package io.millrace.api.telemetry;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
-import io.millrace.service.clients.ClientFigures;
 import io.millrace.service.clients.ClientLabel;
-import io.millrace.service.clients.WantedFigures;
+import io.millrace.service.clients.ClientMetricsStore;
+import io.millrace.service.clients.MergedMetricsSubscription;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import org.apache.kafka.common.Uuid;
@@ -17,22 +17,27 @@ public final class TelemetryApis {
     private TelemetryApis() {}
 
     public static void addTo(
-            ApiTable.Builder apis, ClusterView cluster, ClientFigures figures, RandomGenerator random) {
+            ApiTable.Builder apis, ClusterView cluster, ClientMetricsStore figures, RandomGenerator random) {
         apis.add(
                         ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
                         0,
                         0,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new GetTelemetrySubscriptionsHandler(cluster, random))
-                .add(ApiKeys.PUSH_TELEMETRY, 0, 0, Need.nothing(), new PushTelemetryHandler(cluster, figures));
+                .add(
+                        ApiKeys.PUSH_TELEMETRY,
+                        0,
+                        0,
+                        RequiredPermission.nothing(),
+                        new PushTelemetryHandler(cluster, figures));
     }
 
     /** Returns the current subscription of the client that sent a request. */
-    static WantedFigures wanted(ClusterView cluster, RequestContext context, Uuid instance) {
+    static MergedMetricsSubscription wanted(ClusterView cluster, RequestContext context, Uuid instance) {
         Map<String, Map<String, String>> subscriptions =
                 cluster.image().dynamicConfigs().clientMetrics();
         String address = context.clientAddress();
-        return WantedFigures.of(
+        return MergedMetricsSubscription.of(
                 subscriptions,
                 Map.of(
                         ClientLabel.CLIENT_ID, context.clientId(),

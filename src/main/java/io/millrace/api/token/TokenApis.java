@@ -3,10 +3,10 @@ package io.millrace.api.token;
 import static io.millrace.security.access.Operation.CREATE_TOKENS;
 import static io.millrace.security.access.ResourceKind.USER;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
+import io.millrace.api.RequiredPermission;
 import io.millrace.service.metadata.TokenService;
 import java.util.Optional;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
@@ -18,18 +18,29 @@ public final class TokenApis {
 
     public static void addTo(ApiTable.Builder apis, TokenService tokens) {
         apis.add(ApiKeys.CREATE_DELEGATION_TOKEN, 1, 3, TokenApis::mayCreate, new CreateDelegationTokenHandler(tokens))
-                .add(ApiKeys.RENEW_DELEGATION_TOKEN, 1, 2, Need.nothing(), new RenewDelegationTokenHandler(tokens))
-                .add(ApiKeys.EXPIRE_DELEGATION_TOKEN, 1, 2, Need.nothing(), new ExpireDelegationTokenHandler(tokens))
+                .add(
+                        ApiKeys.RENEW_DELEGATION_TOKEN,
+                        1,
+                        2,
+                        RequiredPermission.nothing(),
+                        new RenewDelegationTokenHandler(tokens))
+                .add(
+                        ApiKeys.EXPIRE_DELEGATION_TOKEN,
+                        1,
+                        2,
+                        RequiredPermission.nothing(),
+                        new ExpireDelegationTokenHandler(tokens))
                 .add(
                         ApiKeys.DESCRIBE_DELEGATION_TOKEN,
                         1,
                         3,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new DescribeDelegationTokenHandler(tokens));
     }
 
     /** Any user may create its own tokens; tokens for other users require a permission. */
-    private static Optional<AccessRefused> mayCreate(RequestContext context, CreateDelegationTokenRequestData request) {
+    private static Optional<RequestDeniedException> mayCreate(
+            RequestContext context, CreateDelegationTokenRequestData request) {
         String name = request.ownerPrincipalName();
         String owner = Principals.join(request.ownerPrincipalType(), name);
         boolean own = name == null || name.isEmpty() || owner.equals(context.principal());

@@ -3,14 +3,14 @@ package io.millrace.api.topic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.cluster.MetadataChange.PartitionsAdded;
 import io.millrace.cluster.controller.AddPartitions;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.service.metadata.TopicService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
             if (!context.may(ALTER, TOPIC, name)) {
                 response.results()
                         .add(result(name, Errors.TOPIC_AUTHORIZATION_FAILED)
-                                .setErrorMessage(AccessRefused.complaint(context, ALTER, TOPIC, name)));
+                                .setErrorMessage(RequestDeniedException.complaint(context, ALTER, TOPIC, name)));
             } else if (request.validateOnly() || quota.allowsToGrow(context, name, topic.count())) {
                 commands.add(command(topic));
             } else {
@@ -84,8 +84,8 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
 
     private static CreatePartitionsTopicResult result(String name, Outcome<PartitionsAdded> outcome) {
         if (outcome instanceof Outcome.Refused<PartitionsAdded> refused) {
-            Refusal refusal = refused.refusal();
-            return result(name, ErrorCodes.of(refusal.reason())).setErrorMessage(refusal.message());
+            OperationError operationError = refused.refusal();
+            return result(name, ErrorCodes.of(operationError.reason())).setErrorMessage(operationError.message());
         }
         return result(name, Errors.NONE);
     }

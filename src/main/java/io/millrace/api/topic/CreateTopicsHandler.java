@@ -4,17 +4,17 @@ import static io.millrace.security.access.Operation.CREATE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiHandler;
 import io.millrace.api.ConfigCodes;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.ConfigOperation;
 import io.millrace.cluster.controller.CreateTopic;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.config.ConfigValue;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.TopicService;
@@ -88,7 +88,7 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
                 : Optional.of(failed(
                         topic.name(),
                         Errors.TOPIC_AUTHORIZATION_FAILED,
-                        AccessRefused.complaint(context, CREATE, TOPIC, topic.name())));
+                        RequestDeniedException.complaint(context, CREATE, TOPIC, topic.name())));
     }
 
     private Optional<CreatableTopicResult> overQuota(
@@ -129,8 +129,8 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData, C
     /** Omits the new topic's configs if the caller may not describe them. */
     private CreatableTopicResult result(RequestContext context, String name, Outcome<TopicRegistration> outcome) {
         if (outcome instanceof Outcome.Refused<TopicRegistration> refused) {
-            Refusal refusal = refused.refusal();
-            return failed(name, ErrorCodes.of(refusal.reason()), refusal.message());
+            OperationError operationError = refused.refusal();
+            return failed(name, ErrorCodes.of(operationError.reason()), operationError.message());
         }
         TopicRegistration topic = ((Outcome.Done<TopicRegistration>) outcome).value();
         CreatableTopicResult result = new CreatableTopicResult()

@@ -4,17 +4,17 @@ import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.TopicSelector;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.service.metadata.TopicService;
 import io.vertx.core.Future;
@@ -57,9 +57,9 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
         List<DeleteTopicState> accepted = new ArrayList<>();
         Map<DeleteTopicState, Long> mentions = wanted(context, request).stream()
                 .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()));
-        AskedTopics asked = new AskedTopics(cluster.image(), context);
+        RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
         mentions.forEach((wanted, count) -> {
-            Optional<Refusal> refusal =
+            Optional<OperationError> refusal =
                     complaint(wanted, count).or(() -> refusal(asked, wanted)).or(() -> overQuota(context, wanted));
             if (refusal.isEmpty()) {
                 accepted.add(wanted);
@@ -89,7 +89,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                         .toList();
     }
 
-    private static Optional<Refusal> complaint(DeleteTopicState wanted, long mentions) {
+    private static Optional<OperationError> complaint(DeleteTopicState wanted, long mentions) {
         boolean hasId = !wanted.topicId().equals(Uuid.ZERO_UUID);
         if (wanted.name() == null && !hasId) {
             return invalid("Neither a topic name nor a topic ID was specified.");
@@ -102,15 +102,15 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                 : invalid("The topic appears more than once in the request and was not deleted.");
     }
 
-    private static Optional<Refusal> invalid(String message) {
-        return Optional.of(new Refusal(Reason.INVALID_REQUEST, message));
+    private static Optional<OperationError> invalid(String message) {
+        return Optional.of(new OperationError(Reason.INVALID_REQUEST, message));
     }
 
     /**
      * Returns the reason why the topic cannot be deleted, if any. Its existence is revealed only to a caller that may
      * describe it.
      */
-    private static Optional<Refusal> refusal(AskedTopics asked, DeleteTopicState wanted) {
+    private static Optional<OperationError> refusal(RequestTopicResolver asked, DeleteTopicState wanted) {
         if (asked.context().access().allowsOnCluster(DELETE)) {
             return Optional.empty();
         }
@@ -124,7 +124,7 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                 : Optional.empty();
     }
 
-    private Optional<Refusal> overQuota(RequestContext context, DeleteTopicState wanted) {
+    private Optional<OperationError> overQuota(RequestContext context, DeleteTopicState wanted) {
         ClusterImage image = cluster.image();
         int partitions = (wanted.name() == null
                         ? image.topic(TopicIds.of(wanted.topicId()))
@@ -149,15 +149,17 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, D
                     .setName(done.value().name())
                     .setTopicId(new Uuid(id.mostSignificantBits(), id.leastSignificantBits()));
         }
-        Refusal refusal = ((Outcome.Refused<TopicRegistration>) outcome).refusal();
-        boolean tooOldToKnow =
-                refusal.reason() == Reason.TOPIC_DELETION_DISABLED && context.apiVersion() < DELETION_DISABLED_SINCE;
+        OperationError operationError = ((Outcome.Refused<TopicRegistration>) outcome).refusal();
+        boolean tooOldToKnow = operationError.reason() == Reason.TOPIC_DELETION_DISABLED
+                && context.apiVersion() < DELETION_DISABLED_SINCE;
         return failed(
-                wanted, tooOldToKnow ? Errors.INVALID_REQUEST : ErrorCodes.of(refusal.reason()), refusal.message());
+                wanted,
+                tooOldToKnow ? Errors.INVALID_REQUEST : ErrorCodes.of(operationError.reason()),
+                operationError.message());
     }
 
     private static DeletableTopicResult failed(DeleteTopicState wanted, Errors error, String message) {
-        return MissingAnswers.deleted(wanted.name(), wanted.topicId())
+        return UnknownTopicResponses.deleted(wanted.name(), wanted.topicId())
                 .setErrorCode(error.code())
                 .setErrorMessage(message);
     }

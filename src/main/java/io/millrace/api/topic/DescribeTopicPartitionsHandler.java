@@ -4,9 +4,9 @@ import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.AuthorizedOperations;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
@@ -55,7 +55,7 @@ final class DescribeTopicPartitionsHandler
         int most = Math.max(
                 1,
                 Math.min(request.responsePartitionLimit(), configs.effective().maxRequestPartitionSizeLimit()));
-        return Future.succeededFuture(page(new AskedTopics(cluster.image(), context), request, most));
+        return Future.succeededFuture(page(new RequestTopicResolver(cluster.image(), context), request, most));
     }
 
     private static boolean makesSense(DescribeTopicPartitionsRequestData request) {
@@ -68,7 +68,7 @@ final class DescribeTopicPartitionsHandler
     }
 
     private static DescribeTopicPartitionsResponseData page(
-            AskedTopics asked, DescribeTopicPartitionsRequestData request, int most) {
+            RequestTopicResolver asked, DescribeTopicPartitionsRequestData request, int most) {
         DescribeTopicPartitionsResponseData response = new DescribeTopicPartitionsResponseData();
         int left = most;
         for (String name : names(asked, request)) {
@@ -92,7 +92,7 @@ final class DescribeTopicPartitionsHandler
     }
 
     /** Returns the topics of this page and later pages, sorted by name. */
-    private static List<String> names(AskedTopics asked, DescribeTopicPartitionsRequestData request) {
+    private static List<String> names(RequestTopicResolver asked, DescribeTopicPartitionsRequestData request) {
         Stream<String> names = request.topics().isEmpty()
                 ? asked.image().topicsByName().keySet().stream()
                         .filter(name -> asked.context().may(DESCRIBE, TOPIC, name))
@@ -129,7 +129,7 @@ final class DescribeTopicPartitionsHandler
     }
 
     private static DescribeTopicPartitionsResponseTopic found(
-            AskedTopics asked, TopicRegistration topic, int first, int endExclusive) {
+            RequestTopicResolver asked, TopicRegistration topic, int first, int endExclusive) {
         return new DescribeTopicPartitionsResponseTopic()
                 .setName(topic.name())
                 .setTopicId(TopicIds.wire(topic.id()))

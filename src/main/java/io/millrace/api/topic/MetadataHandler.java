@@ -6,10 +6,10 @@ import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.api.AdvertisedAddress;
 import io.millrace.api.ApiHandler;
-import io.millrace.api.AskedTopics;
 import io.millrace.api.AuthorizedOperations;
 import io.millrace.api.ErrorCodes;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestTopicResolver;
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
@@ -18,8 +18,8 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.CreateTopic;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.TopicAutoCreation;
 import io.millrace.service.metadata.TopicService;
@@ -155,7 +155,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
             RequestContext context, MetadataRequestData request, Map<String, Errors> unknownYet) {
         ClusterImage image = cluster.image();
         MetadataResponseData response = brokers(context, request, image);
-        AskedTopics asked = new AskedTopics(image, context);
+        RequestTopicResolver asked = new RequestTopicResolver(image, context);
         boolean operations = request.includeTopicAuthorizedOperations();
         if (allTopics(context, request)) {
             for (TopicRegistration topic : image.topicsByName().values()) {
@@ -178,7 +178,10 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     }
 
     private static MetadataResponseTopic describe(
-            AskedTopics asked, MetadataRequestTopic topic, boolean operations, Map<String, Errors> unknownYet) {
+            RequestTopicResolver asked,
+            MetadataRequestTopic topic,
+            boolean operations,
+            Map<String, Errors> unknownYet) {
         boolean byId = !topic.topicId().equals(Uuid.ZERO_UUID);
         Outcome<TopicRegistration> found = asked.find(DESCRIBE, byId, topic.name(), topic.topicId());
         if (found instanceof Outcome.Done<TopicRegistration> known && !unknownYet.containsKey(topic.name())) {
@@ -208,12 +211,13 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData, MetadataR
     }
 
     private static MetadataResponseTopic failed(@Nullable String name, Uuid id, Errors error) {
-        return MissingAnswers.described(name, id)
+        return UnknownTopicResponses.described(name, id)
                 .setErrorCode(error.code())
                 .setIsInternal(name != null && InternalTopics.contains(name));
     }
 
-    private static MetadataResponseTopic found(AskedTopics asked, TopicRegistration topic, boolean operations) {
+    private static MetadataResponseTopic found(
+            RequestTopicResolver asked, TopicRegistration topic, boolean operations) {
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         topic.partitions().forEach(partition -> partitions.add(partition(asked.image(), partition)));

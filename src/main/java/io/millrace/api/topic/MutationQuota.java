@@ -2,8 +2,8 @@ package io.millrace.api.topic;
 
 import io.millrace.api.RequestContext;
 import io.millrace.cluster.ClusterView;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.service.metadata.ConfigService;
 import java.util.Optional;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
@@ -19,8 +19,8 @@ final class MutationQuota {
     private static final short CREATE_PARTITIONS_SINCE = 3;
 
     /** The error for an exceeded quota. */
-    static final Refusal USED_UP =
-            new Refusal(Reason.THROTTLED, "The client has exceeded its controller_mutation_rate quota. Retry later.");
+    static final OperationError USED_UP = new OperationError(
+            Reason.THROTTLED, "The client has exceeded its controller_mutation_rate quota. Retry later.");
 
     private final ClusterView cluster;
     private final ConfigService configs;

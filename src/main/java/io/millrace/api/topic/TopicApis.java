@@ -1,7 +1,7 @@
 package io.millrace.api.topic;
 
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
+import io.millrace.api.RequiredPermission;
 import io.millrace.cluster.ClusterView;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.service.metadata.TopicService;
@@ -13,15 +13,30 @@ public final class TopicApis {
 
     public static void addTo(ApiTable.Builder apis, ClusterView cluster, TopicService topics, ConfigService configs) {
         MutationQuota quota = new MutationQuota(cluster, configs);
-        apis.add(ApiKeys.METADATA, 0, 13, Need.nothing(), new MetadataHandler(cluster, topics, configs))
-                .add(ApiKeys.CREATE_TOPICS, 2, 7, Need.nothing(), new CreateTopicsHandler(topics, configs, quota))
-                .add(ApiKeys.DELETE_TOPICS, 1, 6, Need.nothing(), new DeleteTopicsHandler(topics, cluster, quota))
-                .add(ApiKeys.CREATE_PARTITIONS, 0, 3, Need.nothing(), new CreatePartitionsHandler(topics, quota))
+        apis.add(ApiKeys.METADATA, 0, 13, RequiredPermission.nothing(), new MetadataHandler(cluster, topics, configs))
+                .add(
+                        ApiKeys.CREATE_TOPICS,
+                        2,
+                        7,
+                        RequiredPermission.nothing(),
+                        new CreateTopicsHandler(topics, configs, quota))
+                .add(
+                        ApiKeys.DELETE_TOPICS,
+                        1,
+                        6,
+                        RequiredPermission.nothing(),
+                        new DeleteTopicsHandler(topics, cluster, quota))
+                .add(
+                        ApiKeys.CREATE_PARTITIONS,
+                        0,
+                        3,
+                        RequiredPermission.nothing(),
+                        new CreatePartitionsHandler(topics, quota))
                 .add(
                         ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
                         0,
                         0,
-                        Need.nothing(),
+                        RequiredPermission.nothing(),
                         new DescribeTopicPartitionsHandler(cluster, configs));
     }
 }

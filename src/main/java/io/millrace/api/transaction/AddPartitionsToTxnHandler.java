@@ -5,8 +5,8 @@ import static io.millrace.security.access.ResourceKind.TOPIC;
 
 import io.millrace.api.ApiHandler;
 import io.millrace.api.RequestContext;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
@@ -77,13 +77,13 @@ final class AddPartitionsToTxnHandler
     private static Future<AddPartitionsToTxnTopicResultCollection> refuse(
             RequestContext context, AddPartitionsToTxnTransaction transaction) {
         List<TopicPartition> partitions = partitions(transaction.topics());
-        List<Optional<Refusal>> refusals = partitions.stream()
+        List<Optional<OperationError>> refusals = partitions.stream()
                 .map(partition -> Optional.of(
                         context.may(WRITE, TOPIC, partition.topic())
-                                ? new Refusal(
+                                ? new OperationError(
                                         Reason.OPERATION_NOT_ATTEMPTED,
                                         "The operation was not attempted, because authorization failed for another topic.")
-                                : new Refusal(
+                                : new OperationError(
                                         Reason.TOPIC_NOT_ALLOWED,
                                         "The client is not authorized to write to this topic.")))
                 .toList();
@@ -94,10 +94,11 @@ final class AddPartitionsToTxnHandler
             AddPartitionsToTxnTransaction transaction, short version) {
         List<TopicPartition> partitions = partitions(transaction.topics());
         if (transaction.transactionalId().isEmpty()) {
-            Refusal refusal = new Refusal(Refusal.Reason.INVALID_REQUEST, "The transactional ID must not be empty.");
+            OperationError operationError = new OperationError(
+                    OperationError.Reason.INVALID_REQUEST, "The transactional ID must not be empty.");
             return Future.succeededFuture(results(
                     partitions,
-                    partitions.stream().map(each -> Optional.of(refusal)).toList(),
+                    partitions.stream().map(each -> Optional.of(operationError)).toList(),
                     version));
         }
         AddPartitions command = new AddPartitions(
@@ -122,7 +123,7 @@ final class AddPartitionsToTxnHandler
     }
 
     private static AddPartitionsToTxnTopicResultCollection results(
-            List<TopicPartition> partitions, List<Optional<Refusal>> refusals, short version) {
+            List<TopicPartition> partitions, List<Optional<OperationError>> refusals, short version) {
         AddPartitionsToTxnTopicResultCollection topics = new AddPartitionsToTxnTopicResultCollection(partitions.size());
         for (int i = 0; i < partitions.size(); i++) {
             TopicPartition partition = partitions.get(i);

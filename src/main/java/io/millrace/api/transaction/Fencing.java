@@ -1,8 +1,8 @@
 package io.millrace.api.transaction;
 
 import io.millrace.api.ErrorCodes;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -21,7 +21,7 @@ final class Fencing {
                 : error.code();
     }
 
-    static short code(Optional<Refusal> refusal, short version, int namedSince) {
+    static short code(Optional<OperationError> refusal, short version, int namedSince) {
         return code(ErrorCodes.of(refusal), version, namedSince);
     }
 

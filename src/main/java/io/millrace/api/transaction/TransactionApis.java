@@ -10,10 +10,10 @@ import static io.millrace.security.access.ResourceKind.GROUP;
 import static io.millrace.security.access.ResourceKind.TOPIC;
 import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
 
-import io.millrace.api.AccessRefused;
 import io.millrace.api.ApiTable;
-import io.millrace.api.Need;
 import io.millrace.api.RequestContext;
+import io.millrace.api.RequestDeniedException;
+import io.millrace.api.RequiredPermission;
 import io.millrace.security.access.ResourcePattern;
 import io.millrace.service.transaction.ProducerIdService;
 import io.millrace.service.transaction.TransactionOwners.Owner;
@@ -48,7 +48,7 @@ public final class TransactionApis {
                         0,
                         5,
                         TransactionApis::mayInitialize,
-                        new OwnedHandler<>(
+                        new OwnerTrackingHandler<>(
                                 new InitProducerIdHandler(transactions, producerIds),
                                 owners,
                                 InitProducerIdRequestData::transactionalId,
@@ -63,9 +63,9 @@ public final class TransactionApis {
                         ApiKeys.ADD_OFFSETS_TO_TXN,
                         0,
                         4,
-                        Need.on(WRITE, TRANSACTIONAL_ID, AddOffsetsToTxnRequestData::transactionalId)
-                                .and(Need.on(READ, GROUP, AddOffsetsToTxnRequestData::groupId)),
-                        new OwnedHandler<>(
+                        RequiredPermission.on(WRITE, TRANSACTIONAL_ID, AddOffsetsToTxnRequestData::transactionalId)
+                                .and(RequiredPermission.on(READ, GROUP, AddOffsetsToTxnRequestData::groupId)),
+                        new OwnerTrackingHandler<>(
                                 new AddOffsetsToTxnHandler(transactions),
                                 owners,
                                 AddOffsetsToTxnRequestData::transactionalId,
@@ -74,17 +74,28 @@ public final class TransactionApis {
                         ApiKeys.END_TXN,
                         0,
                         5,
-                        Need.on(WRITE, TRANSACTIONAL_ID, EndTxnRequestData::transactionalId),
-                        new OwnedHandler<>(
+                        RequiredPermission.on(WRITE, TRANSACTIONAL_ID, EndTxnRequestData::transactionalId),
+                        new OwnerTrackingHandler<>(
                                 new EndTxnHandler(transactions),
                                 owners,
                                 EndTxnRequestData::transactionalId,
                                 EndTxnResponseData::errorCode))
-                .add(ApiKeys.DESCRIBE_TRANSACTIONS, 0, 0, Need.nothing(), new DescribeTransactionsHandler(transactions))
-                .add(ApiKeys.LIST_TRANSACTIONS, 0, 2, Need.nothing(), new ListTransactionsHandler(transactions));
+                .add(
+                        ApiKeys.DESCRIBE_TRANSACTIONS,
+                        0,
+                        0,
+                        RequiredPermission.nothing(),
+                        new DescribeTransactionsHandler(transactions))
+                .add(
+                        ApiKeys.LIST_TRANSACTIONS,
+                        0,
+                        2,
+                        RequiredPermission.nothing(),
+                        new ListTransactionsHandler(transactions));
     }
 
-    private static Optional<AccessRefused> mayInitialize(RequestContext context, InitProducerIdRequestData request) {
+    private static Optional<RequestDeniedException> mayInitialize(
+            RequestContext context, InitProducerIdRequestData request) {
         String id = request.transactionalId();
         if (id == null) {
             return context.access().allowsSomewhere(WRITE, TOPIC)
@@ -98,7 +109,7 @@ public final class TransactionApis {
     }
 
     /** Newer versions are for brokers only. */
-    private static Optional<AccessRefused> mayAddPartitions(
+    private static Optional<RequestDeniedException> mayAddPartitions(
             RequestContext context, AddPartitionsToTxnRequestData request) {
         return context.apiVersion() < AddPartitionsToTxnHandler.SEVERAL_SINCE
                 ? context.missing(WRITE, TRANSACTIONAL_ID, request.v3AndBelowTransactionalId())

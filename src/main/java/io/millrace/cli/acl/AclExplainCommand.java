@@ -5,15 +5,15 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.security.access.AccessPolicy;
-import io.millrace.security.access.AccessRule;
-import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.AclAccess;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
-import io.millrace.security.access.PrincipalWords;
+import io.millrace.security.access.PrincipalParser;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.Roles;
-import io.millrace.security.access.RuledAccess;
-import io.millrace.security.access.Verdict;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +48,7 @@ final class AclExplainCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private AclSubject subject = new AclSubject();
+    private AclArguments subject = new AclArguments();
 
     @Option(
             names = "--host",
@@ -75,39 +75,41 @@ final class AclExplainCommand implements Callable<Integer> {
             throw CommandFailure.usage("Specify a single resource name, not the prefix " + asked.name() + "*.");
         }
         try (Admin admin = client.admin()) {
-            List<AccessRule> rules = admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
-                    .map(AclRules::of)
+            List<AclEntry> rules = admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
+                    .map(AclConversions::of)
                     .toList();
-            AccessRules index = AccessRules.NONE.with(rules).with(Roles.of(rules));
+            AclSet index = AclSet.NONE.with(rules).with(Roles.of(rules));
             Caller caller = new Caller(subject.principal(), host, groups);
-            Verdict verdict = new RuledAccess(policy(admin), index, caller)
+            AuthorizationDecision authorizationDecision = new AclAccess(policy(admin), index, caller)
                     .explain(
                             Operation.of(subject.operation().code()).orElseThrow(),
                             ResourceKind.of(asked.resourceType().code()).orElseThrow(),
                             asked.name());
-            say(verdict, asked, caller, index.roles());
+            say(authorizationDecision, asked, caller, index.roles());
         }
         return ExitCode.OK;
     }
 
-    private void say(Verdict verdict, ResourcePattern asked, Caller caller, Roles roles) {
-        console.line((verdict.allowed() ? "Allowed: " : "Denied: ") + subject.principal()
-                + (verdict.allowed() ? " may " : " may not ") + AclWords.word(subject.operation()) + " "
-                + AclWords.word(asked.resourceType()) + " " + asked.name() + " from " + host + ".");
-        console.line(reason(verdict));
-        verdict.rules()
+    private void say(AuthorizationDecision authorizationDecision, ResourcePattern asked, Caller caller, Roles roles) {
+        console.line((authorizationDecision.allowed() ? "Allowed: " : "Denied: ") + subject.principal()
+                + (authorizationDecision.allowed() ? " may " : " may not ") + AclSyntax.word(subject.operation()) + " "
+                + AclSyntax.word(asked.resourceType()) + " " + asked.name() + " from " + host + ".");
+        console.line(reason(authorizationDecision));
+        authorizationDecision
+                .rules()
                 .forEach(rule -> console.line("  " + rule
                         + roles.through(rule.principal(), caller)
                                 .map(member -> ", and " + member + " has this role")
                                 .orElse("")));
     }
 
-    private String reason(Verdict verdict) {
-        return switch (verdict.reason()) {
+    private String reason(AuthorizationDecision authorizationDecision) {
+        return switch (authorizationDecision.reason()) {
             case SUPER_USER -> "The principal is listed in super.users, so ACLs do not apply.";
-            case RULE -> verdict.allowed() ? "Allowed by:" : "Denied by:";
+            case RULE -> authorizationDecision.allowed() ? "Allowed by:" : "Denied by:";
             case NO_RULES ->
-                "The resource has no ACLs, so allow.everyone.if.no.acl.found=" + verdict.allowed() + " applies.";
+                "The resource has no ACLs, so allow.everyone.if.no.acl.found=" + authorizationDecision.allowed()
+                        + " applies.";
             case NO_MATCH -> "None of the ACLs on the resource allows this operation:";
         };
     }
@@ -124,7 +126,7 @@ final class AclExplainCommand implements Callable<Integer> {
         Set<String> superUsers = Arrays.stream(value(config, "super.users").split(";", -1))
                 .map(String::trim)
                 .filter(name -> !name.isEmpty())
-                .map(PrincipalWords::read)
+                .map(PrincipalParser::read)
                 .collect(Collectors.toSet());
         return new AccessPolicy(
                 superUsers, value(config, "allow.everyone.if.no.acl.found").equals("true"));

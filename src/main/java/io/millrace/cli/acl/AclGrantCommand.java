@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.text.Blanks;
-import io.millrace.security.access.PrincipalWords;
+import io.millrace.common.text.Whitespace;
+import io.millrace.security.access.PrincipalParser;
 import io.millrace.security.access.Roles;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,7 +38,7 @@ final class AclGrantCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private AclSubject subject = new AclSubject();
+    private AclArguments subject = new AclArguments();
 
     @Option(names = "--deny", description = "Deny the operation instead. A deny ACL takes precedence over allow ACLs.")
     private boolean deny;
@@ -57,12 +57,12 @@ final class AclGrantCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
-        PrincipalWords.complaint(subject.principal())
-                .or(() -> Blanks.complaint(subject.pattern().name()))
+        PrincipalParser.complaint(subject.principal())
+                .or(() -> Whitespace.complaint(subject.pattern().name()))
                 .ifPresent(why -> {
                     throw CommandFailure.usage(why);
                 });
-        AclWords.requirePossible(subject.operation(), subject.pattern().resourceType());
+        AclSyntax.requirePossible(subject.operation(), subject.pattern().resourceType());
         AclBinding rule = new AclBinding(
                 subject.pattern(),
                 new AccessControlEntry(
@@ -72,7 +72,7 @@ final class AclGrantCommand implements Callable<Integer> {
                         deny ? AclPermissionType.DENY : AclPermissionType.ALLOW));
         try (Admin admin = client.admin()) {
             admin.createAcls(List.of(rule)).all().get();
-            console.note(AclWords.sentence(rule) + ".");
+            console.note(AclSyntax.sentence(rule) + ".");
             if (Roles.isRole(subject.principal())) {
                 hintAtEmptyRole(admin);
             }

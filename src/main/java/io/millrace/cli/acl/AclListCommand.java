@@ -3,7 +3,7 @@ package io.millrace.cli.acl;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.security.access.PrincipalWords;
+import io.millrace.security.access.PrincipalParser;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,19 +40,19 @@ final class AclListCommand implements Callable<Integer> {
         AclBindingFilter filter = new AclBindingFilter(
                 ResourcePatternFilter.ANY,
                 new AccessControlEntryFilter(
-                        who == null ? null : PrincipalWords.read(who), null, AclOperation.ANY, AclPermissionType.ANY));
+                        who == null ? null : PrincipalParser.read(who), null, AclOperation.ANY, AclPermissionType.ANY));
         try (Admin admin = client.admin()) {
             List<AclBinding> rules = admin.describeAcls(filter).values().get().stream()
-                    .sorted(Comparator.comparing(AclWords::sentence))
+                    .sorted(Comparator.comparing(AclSyntax::sentence))
                     .toList();
             if (rules.isEmpty()) {
                 console.note(
                         who == null
                                 ? "No ACLs found. Add one with: millrace acl grant USER read topic NAME"
-                                : "No ACLs found for " + PrincipalWords.read(who)
+                                : "No ACLs found for " + PrincipalParser.read(who)
                                         + ". Principal names are case-sensitive. Run 'millrace acl list' to list all ACLs.");
             }
-            rules.forEach(rule -> console.line(AclWords.sentence(rule)));
+            rules.forEach(rule -> console.line(AclSyntax.sentence(rule)));
         }
         return ExitCode.OK;
     }

@@ -30,7 +30,7 @@ final class AclRevokeCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private AclSubject subject = new AclSubject();
+    private AclArguments subject = new AclArguments();
 
     AclRevokeCommand(Console console) {
         this.console = console;
@@ -48,7 +48,7 @@ final class AclRevokeCommand implements Callable<Integer> {
                 throw CommandFailure.failed(
                         "No matching ACL found. Nothing was removed. Run 'millrace acl list' to list all ACLs.");
             }
-            removed.forEach(rule -> console.note("Removed ACL: " + AclWords.sentence(rule) + "."));
+            removed.forEach(rule -> console.note("Removed ACL: " + AclSyntax.sentence(rule) + "."));
         }
         return ExitCode.OK;
     }

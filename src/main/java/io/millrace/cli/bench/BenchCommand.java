@@ -155,8 +155,8 @@ public final class BenchCommand implements Callable<Integer> {
         LoadLimit limit = limit();
         Map<String, Object> properties = client.properties(producing.properties(client.timeoutMs()));
         for (int producer = 0; producer < producerCount; producer++) {
-            Pace pace = new Pace(clock, recordsPerSecond.orElse(0.0) / producerCount);
-            run.start(new ProduceLoad(properties, topic, valueBytes, limit, pace, meter, running, clock));
+            SendPacer sendPacer = new SendPacer(clock, recordsPerSecond.orElse(0.0) / producerCount);
+            run.start(new ProduceLoad(properties, topic, valueBytes, limit, sendPacer, meter, running, clock));
         }
         return meter;
     }

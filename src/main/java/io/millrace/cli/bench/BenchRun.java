@@ -3,7 +3,7 @@ package io.millrace.cli.bench;
 import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Clock;
-import io.millrace.logging.ProducerRefusals;
+import io.millrace.logging.ProducerErrorCapture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +21,7 @@ final class BenchRun implements AutoCloseable {
 
     private final Console console;
     private final Clock clock;
-    private final ProducerRefusals refusals = ProducerRefusals.listen();
+    private final ProducerErrorCapture refusals = ProducerErrorCapture.listen();
     private final long startNanos;
     private final List<LoadMeter> meters = new ArrayList<>();
     private final List<Future<?>> clients = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.millrace.cli.bench;
 
-import io.millrace.cli.terminal.Wording;
+import io.millrace.cli.terminal.DisplayFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -72,9 +72,9 @@ final class LoadMeter {
                 Locale.ROOT,
                 "%s %s, %,.0f records/s, %s/s",
                 verb,
-                Wording.count(count, "record"),
+                DisplayFormat.count(count, "record"),
                 count / seconds,
-                Wording.bytes(byteCount / seconds)));
+                DisplayFormat.bytes(byteCount / seconds)));
         if (latencies.count() > 0) {
             line.append(", latency ms");
             append(line, "p50", latencies, 50);
@@ -84,7 +84,7 @@ final class LoadMeter {
             append(line, "max", latencies, 100);
         }
         if (failures.sum() > 0) {
-            line.append(", ").append(Wording.count(failures.sum(), "failure"));
+            line.append(", ").append(DisplayFormat.count(failures.sum(), "failure"));
         }
         return line.toString();
     }

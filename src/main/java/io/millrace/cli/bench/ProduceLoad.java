@@ -24,7 +24,7 @@ final class ProduceLoad implements Runnable {
     private final String topic;
     private final int valueBytes;
     private final LoadLimit limit;
-    private final Pace pace;
+    private final SendPacer sendPacer;
     private final LoadMeter meter;
     private final CountDownLatch running;
     private final Clock clock;
@@ -39,7 +39,7 @@ final class ProduceLoad implements Runnable {
             String topic,
             int valueBytes,
             LoadLimit limit,
-            Pace pace,
+            SendPacer sendPacer,
             LoadMeter meter,
             CountDownLatch running,
             Clock clock) {
@@ -47,7 +47,7 @@ final class ProduceLoad implements Runnable {
         this.topic = topic;
         this.valueBytes = valueBytes;
         this.limit = limit;
-        this.pace = pace;
+        this.sendPacer = sendPacer;
         this.meter = meter;
         this.running = running;
         this.clock = clock;
@@ -59,7 +59,7 @@ final class ProduceLoad implements Runnable {
         SplittableRandom random = new SplittableRandom(valueBytes);
         try (var producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer())) {
             while (limit.take()) {
-                long turnNanos = pace.awaitTurn();
+                long turnNanos = sendPacer.awaitTurn();
                 byte[] value = new byte[valueBytes];
                 System.arraycopy(pool, random.nextInt(POOL_BYTES), value, 0, valueBytes);
                 ByteBuffer.wrap(value).putLong(turnNanos);

@@ -1,8 +1,8 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.common.Quoted;
-import io.millrace.common.text.NearNames;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.text.NameSuggestions;
 import io.millrace.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -163,7 +163,7 @@ public final class ClientConfigErrors {
         source.settings().keySet().stream()
                 .filter(key -> !known.contains(key))
                 .sorted()
-                .forEach(key -> NearNames.nearest(key, known, MAX_TYPOS)
+                .forEach(key -> NameSuggestions.nearest(key, known, MAX_TYPOS)
                         .ifPresent(near -> hints.append(" Unknown config %s in %s: did you mean %s?"
                                 .formatted(key, source.origin(key), near))));
         return hints.toString();
@@ -214,7 +214,7 @@ public final class ClientConfigErrors {
 
     private static String rootMessage(List<Throwable> causes) {
         Throwable root = causes.get(causes.size() - 1);
-        String message = Quoted.ended(root.getMessage());
+        String message = EmbeddedMessage.ended(root.getMessage());
         return root instanceof ClassNotFoundException ? "Class not found: " + message : message;
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.common.FileReasons;
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.channels.UnresolvedAddressException;
@@ -90,7 +90,8 @@ public final class ClientErrors {
         return thrown instanceof TimeoutException && refusal.isPresent()
                 ? CommandFailure.failed(
                         "The produce request timed out. Last error from the broker: "
-                                + Quoted.ended(Errors.valueOf(refusal.get()).message()) + " (" + refusal.get() + ")",
+                                + EmbeddedMessage.ended(
+                                        Errors.valueOf(refusal.get()).message()) + " (" + refusal.get() + ")",
                         thrown)
                 : explain(thrown);
     }
@@ -123,7 +124,7 @@ public final class ClientErrors {
         if (e instanceof ConnectException) {
             return "connection refused"; // The JDK's HTTP client gives no message.
         }
-        return Quoted.ended(FileReasons.of(e));
+        return EmbeddedMessage.ended(FileErrorMessages.of(e));
     }
 
     /** The JDK's HTTP client wraps this cause in two exceptions without messages. */
@@ -144,6 +145,6 @@ public final class ClientErrors {
         if (message == null || message.isBlank()) {
             return cause.getClass().getSimpleName() + ".";
         }
-        return Quoted.ended(message);
+        return EmbeddedMessage.ended(message);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -73,8 +73,8 @@ public final class ClientOptions {
     }
 
     /** Returns an HTTP client for a broker or schema registry, with the same credentials and truststore. */
-    public NodeHttp http(String address) {
-        return new NodeHttp(address, given());
+    public BrokerHttpClient http(String address) {
+        return new BrokerHttpClient(address, given());
     }
 
     /** Returns the user's settings: the file plus command-line overrides. */
@@ -154,8 +154,8 @@ public final class ClientOptions {
             if (unknownHost) {
                 throw CommandFailure.failed("Cannot resolve any host in --bootstrap-server " + servers + ".", e);
             }
-            throw CommandFailure.usage("Invalid --bootstrap-server " + servers + " (" + Quoted.inside(e.getMessage())
-                    + "). Expected host:port.");
+            throw CommandFailure.usage("Invalid --bootstrap-server " + servers + " ("
+                    + EmbeddedMessage.inside(e.getMessage()) + "). Expected host:port.");
         }
     }
 

@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toMap;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.common.text.Blanks;
-import io.millrace.common.text.LostBackslashes;
 import io.millrace.common.text.PropertiesFile;
+import io.millrace.common.text.UnescapedPathCheck;
 import io.millrace.common.text.UnreadableTextException;
+import io.millrace.common.text.Whitespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ final class ClientSettings {
     /** Loads the settings from a file. */
     static Map<String, String> load(Path file) {
         try {
-            LostBackslashes.remark(file).ifPresent(Console.system()::note);
+            UnescapedPathCheck.remark(file).ifPresent(Console.system()::note);
             return meant(PropertiesFile.read(file));
         } catch (IOException e) {
             String message = "Cannot read the client configuration " + file + ": " + ClientErrors.reason(e);
@@ -56,7 +56,8 @@ final class ClientSettings {
         written.forEach((name, value) -> {
             String known = names.getOrDefault(name.toLowerCase(Locale.ROOT), name);
             ConfigDef.Type type = types.get(known);
-            meant.put(known, type == null || type == ConfigDef.Type.PASSWORD ? value : unquoted(Blanks.strip(value)));
+            meant.put(
+                    known, type == null || type == ConfigDef.Type.PASSWORD ? value : unquoted(Whitespace.strip(value)));
         });
         return meant;
     }
@@ -73,7 +74,7 @@ final class ClientSettings {
         boolean quoted = last > 0
                 && (value.charAt(0) == '"' || value.charAt(0) == '\'')
                 && value.indexOf(value.charAt(0), 1) == last;
-        return quoted ? Blanks.strip(value.substring(1, last)) : value;
+        return quoted ? Whitespace.strip(value.substring(1, last)) : value;
     }
 
     /**
@@ -104,7 +105,7 @@ final class ClientSettings {
 
     /** Non-numeric values are left for the client to reject. */
     private static long number(Object value) {
-        String text = Blanks.strip(String.valueOf(value));
+        String text = Whitespace.strip(String.valueOf(value));
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 }

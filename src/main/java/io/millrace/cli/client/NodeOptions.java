@@ -23,16 +23,17 @@ public final class NodeOptions {
             names = "--command-config",
             paramLabel = "file",
             description = "Kafka client properties file that provides the credentials and truststore. You can also set"
-                    + " the environment variable " + NodeLogin.VARIABLE + "=NAME:PASSWORD.")
+                    + " the environment variable " + HttpCredentials.VARIABLE + "=NAME:PASSWORD.")
     private Optional<Path> configFile = Optional.empty();
 
-    private @Nullable NodeHttp node;
+    private @Nullable BrokerHttpClient node;
 
     /** Returns the HTTP client. The first call creates it, and prompts for a password if only a user name was given. */
-    public NodeHttp node() {
-        NodeHttp known = node;
+    public BrokerHttpClient node() {
+        BrokerHttpClient known = node;
         if (known == null) {
-            known = new NodeHttp(address, configFile.map(ClientSettings::load).orElse(Map.of()));
+            known = new BrokerHttpClient(
+                    address, configFile.map(ClientSettings::load).orElse(Map.of()));
             node = known;
         }
         return known;

@@ -3,7 +3,7 @@ package io.millrace.cli.client;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_JAAS_CONFIG;
 import static org.apache.kafka.common.config.SaslConfigs.SASL_MECHANISM;
 
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -142,12 +142,14 @@ final class SecuritySettings {
             Throwable root = causes.get(causes.size() - 1);
             return part.endsWith(".")
                     ? Optional.of(ofStore(part, settings, causes))
-                    : invalid(part, "Failed to configure TLS with this value: " + Quoted.ended(root.getMessage()));
+                    : invalid(
+                            part,
+                            "Failed to configure TLS with this value: " + EmbeddedMessage.ended(root.getMessage()));
         }
     }
 
     private static InvalidSetting ofStore(String store, Map<String, String> settings, List<Throwable> causes) {
-        String reason = Quoted.ended(causes.get(causes.size() - 1).getMessage());
+        String reason = EmbeddedMessage.ended(causes.get(causes.size() - 1).getMessage());
         if (causes.stream().anyMatch(KeyStoreException.class::isInstance)) {
             return new InvalidSetting(store + "type", "Set it to JKS, PKCS12 or PEM.");
         }

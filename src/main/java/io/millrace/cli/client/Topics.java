@@ -1,8 +1,8 @@
 package io.millrace.cli.client;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Wording;
-import io.millrace.common.text.NearNames;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.common.text.NameSuggestions;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,7 +68,7 @@ public final class Topics implements AutoCloseable {
     /** Returns the error for a missing topic, suggesting a similar name if there is one. */
     public static CommandFailure missing(Admin admin, String topic, String bootstrap)
             throws InterruptedException, ExecutionException {
-        String hint = NearNames.hint(topic, admin.listTopics().names().get());
+        String hint = NameSuggestions.hint(topic, admin.listTopics().names().get());
         return hint.isEmpty()
                 ? missing(topic, bootstrap)
                 : CommandFailure.failed("Topic " + topic + " does not exist at " + bootstrap + "." + hint);
@@ -81,7 +81,7 @@ public final class Topics implements AutoCloseable {
 
     public static CommandFailure missingPartition(String topic, int partition, int count) {
         return CommandFailure.failed("Topic " + topic + " has no partition " + partition + ". It has "
-                + Wording.count(count, "partition") + ", numbered from 0.");
+                + DisplayFormat.count(count, "partition") + ", numbered from 0.");
     }
 
     /** Offsets of every partition that has a leader. */

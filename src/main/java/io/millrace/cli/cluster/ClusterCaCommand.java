@@ -4,8 +4,8 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
-import io.millrace.security.keys.AuthorityFile;
 import io.millrace.security.keys.CertificateAuthority;
+import io.millrace.security.keys.ClusterCaFile;
 import io.millrace.security.keys.PrivateFiles;
 import io.millrace.security.keys.UnusableKeysException;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class ClusterCaCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Instant now = Instant.ofEpochMilli(clock.nowMs());
         if (renew) {
-            AuthorityFile.Step step = read().next(now);
+            ClusterCaFile.Step step = read().next(now);
             PrivateFiles.write(file, step.file().secretPem());
             console.say("Updated " + file + ", " + step.done() + ".");
             console.note("Copy the file to every broker. Before the next step, wait until every broker logs that it"
@@ -61,7 +61,7 @@ final class ClusterCaCommand implements Callable<Integer> {
             throw CommandFailure.failed(
                     file + " already exists. Specify another file, or rotate its key with --renew.");
         } else {
-            PrivateFiles.write(file, AuthorityFile.create(now).secretPem());
+            PrivateFiles.write(file, ClusterCaFile.create(now).secretPem());
             console.say("Wrote " + file + ".");
             console.note("Keep this file secret: anyone who has it can join the cluster as a broker. Copy it to every"
                     + " broker, and start each with --set cluster.ca=" + file);
@@ -69,9 +69,9 @@ final class ClusterCaCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private AuthorityFile read() throws IOException {
+    private ClusterCaFile read() throws IOException {
         try {
-            return new AuthorityFile(
+            return new ClusterCaFile(
                     CertificateAuthority.read(file.toString(), Files.readString(file, StandardCharsets.UTF_8)));
         } catch (UnusableKeysException unusable) {
             throw CommandFailure.failed(String.valueOf(unusable.getMessage()), unusable);

@@ -3,14 +3,14 @@ package io.millrace.cli.cluster;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.cluster.controller.Decision;
-import io.millrace.cluster.controller.LostMajority;
-import io.millrace.cluster.controller.LostMajority.Losses;
-import io.millrace.cluster.journal.AbandonedMajority;
-import io.millrace.cluster.quorum.JournalState;
-import io.millrace.common.FileReasons;
+import io.millrace.cluster.controller.QuorumLossDecisions;
+import io.millrace.cluster.controller.QuorumLossDecisions.Losses;
+import io.millrace.cluster.journal.UnsafeQuorumRecovery;
+import io.millrace.cluster.quorum.MetadataLogState;
+import io.millrace.common.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -61,10 +61,10 @@ final class ClusterRecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        try (AbandonedMajority journal = AbandonedMajority.open(data)) {
-            JournalState state = journal.state();
+        try (UnsafeQuorumRecovery journal = UnsafeQuorumRecovery.open(data)) {
+            MetadataLogState state = journal.state();
             Set<Integer> left = left(state.voters());
-            Decision<Losses> decision = LostMajority.goOnWithout(state.state(), lost);
+            Decision<Losses> decision = QuorumLossDecisions.goOnWithout(state.state(), lost);
             Confirmation.require(console, plan(journal, left, decision.reply()), yes);
             journal.goOnWithout(lost, decision.changes());
             console.say("Recovered the cluster with " + nodes(left) + ". Start " + (left.size() == 1 ? "it" : "them")
@@ -72,7 +72,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
                     + " directories. Their replicas are then rebuilt.");
             return ExitCode.OK;
         } catch (IOException unusable) {
-            throw CommandFailure.failed(FileReasons.of(unusable), unusable);
+            throw CommandFailure.failed(FileErrorMessages.of(unusable), unusable);
         }
     }
 
@@ -93,7 +93,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         return left;
     }
 
-    private List<String> plan(AbandonedMajority journal, Set<Integer> left, Losses losses) {
+    private List<String> plan(UnsafeQuorumRecovery journal, Set<Integer> left, Losses losses) {
         List<String> plan = new ArrayList<>();
         plan.add("The cluster will continue with " + nodes(left) + " and without " + nodes(lost)
                 + ", using the metadata in " + data.toAbsolutePath() + " as of "
@@ -101,13 +101,13 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         plan.add("Records and metadata changes that the lost brokers committed after that time without this"
                 + " broker will be lost.");
         if (!losses.behind().isEmpty()) {
-            plan.add(Wording.count(losses.behind().size(), "partition")
+            plan.add(DisplayFormat.count(losses.behind().size(), "partition")
                     + " may lose records, because the surviving replicas were not in sync: "
-                    + Wording.names(losses.behind()) + ".");
+                    + DisplayFormat.names(losses.behind()) + ".");
         }
         if (!losses.gone().isEmpty()) {
-            plan.add(Wording.count(losses.gone().size(), "partition") + " will be empty, because no replica survives: "
-                    + Wording.names(losses.gone()) + ".");
+            plan.add(DisplayFormat.count(losses.gone().size(), "partition")
+                    + " will be empty, because no replica survives: " + DisplayFormat.names(losses.gone()) + ".");
         }
         if (left.size() > 1) {
             plan.add("Confirm only on the surviving broker that shows the latest time above. Nothing is changed"

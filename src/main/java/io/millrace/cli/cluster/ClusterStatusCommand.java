@@ -4,9 +4,9 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.QuorumProbe;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -70,7 +70,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             if (stale) {
                 console.line(QuorumProbe.NO_QUORUM);
             }
-            console.line("Cluster " + cluster.clusterId().get() + ", " + Wording.count(nodes.size(), "broker")
+            console.line("Cluster " + cluster.clusterId().get() + ", " + DisplayFormat.count(nodes.size(), "broker")
                     + ", controller "
                     + (stale ? UNKNOWN : cluster.controller().get().idString()));
             nodes(nodes, answering, described, stale).print(console);
@@ -131,8 +131,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                         console.line("Broker " + node + ": log directory " + path + " is offline: "
                                 + directory.error().getMessage());
                     } else if (free < total / LOW_PART) {
-                        console.line("Broker " + node + " is low on disk space: " + Wording.bytes((double) free)
-                                + " of " + Wording.bytes((double) total) + " free in " + path);
+                        console.line("Broker " + node + " is low on disk space: " + DisplayFormat.bytes((double) free)
+                                + " of " + DisplayFormat.bytes((double) total) + " free in " + path);
                     }
                 }));
     }
@@ -145,7 +145,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return voters % 2 == 1
                 ? ""
                 : ". %d brokers tolerate the loss of %d, the same as %s; %d brokers would tolerate the loss of %d"
-                        .formatted(voters, voters / 2 - 1, Wording.count(voters - 1, "broker"), voters + 1, voters / 2);
+                        .formatted(
+                                voters,
+                                voters / 2 - 1,
+                                DisplayFormat.count(voters - 1, "broker"),
+                                voters + 1,
+                                voters / 2);
     }
 
     /** Returns whether every partition is known to have a leader. */
@@ -165,11 +170,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
             }
         }
         if (stale) {
-            console.line(Wording.count(count, "partition") + ", leader and ISR state unknown");
+            console.line(DisplayFormat.count(count, "partition") + ", leader and ISR state unknown");
             return false;
         }
         console.line("%s, %d without a leader, %d under-replicated"
-                .formatted(Wording.count(count, "partition"), offline.size(), underReplicated.size()));
+                .formatted(DisplayFormat.count(count, "partition"), offline.size(), underReplicated.size()));
         list("without a leader", offline);
         list("under-replicated", underReplicated);
         return offline.isEmpty();
@@ -177,7 +182,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     private void list(String what, List<String> names) {
         if (!names.isEmpty()) {
-            console.line("  " + what + ": " + Wording.names(names));
+            console.line("  " + what + ": " + DisplayFormat.names(names));
         }
     }
 }

@@ -5,8 +5,8 @@ import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -87,12 +87,12 @@ final class NodeDrainCommand implements Callable<Integer> {
     /** Requests the drain from the broker itself, which continues until it has no replicas left. */
     private void ask(Topics topics, Set<Integer> running) throws InterruptedException, ExecutionException, IOException {
         if (!undo) {
-            ReplicasOf replicas = replicas(topics, running);
+            ReplicaDrainPlan replicas = replicas(topics, running);
             Confirmation.require(
                     console,
                     plan(
                             "Replicas to move off broker " + node + ": "
-                                    + Wording.count(replicas.moves().size(), "partition"),
+                                    + DisplayFormat.count(replicas.moves().size(), "partition"),
                             replicas),
                     yes);
         }
@@ -114,10 +114,10 @@ final class NodeDrainCommand implements Callable<Integer> {
     /** A broker that is down cannot drain itself. Its replicas are rebuilt elsewhere from the in-sync replicas. */
     private void replace(Topics topics, Set<Integer> running)
             throws InterruptedException, ExecutionException, IOException {
-        ReplicasOf replicas = replicas(topics, running);
+        ReplicaDrainPlan replicas = replicas(topics, running);
         List<String> plan = plan(
                 "Broker " + node + " is down. Replicas to rebuild on other brokers: "
-                        + Wording.count(replicas.moves().size(), "partition"),
+                        + DisplayFormat.count(replicas.moves().size(), "partition"),
                 replicas);
         if (replicas.moves().isEmpty()) {
             plan.forEach(console::note);
@@ -131,12 +131,13 @@ final class NodeDrainCommand implements Callable<Integer> {
                 + " left, run 'millrace broker remove " + node + "'.");
     }
 
-    private ReplicasOf replicas(Topics topics, Set<Integer> running) throws InterruptedException, ExecutionException {
+    private ReplicaDrainPlan replicas(Topics topics, Set<Integer> running)
+            throws InterruptedException, ExecutionException {
         Set<String> names = topics.admin()
                 .listTopics(new ListTopicsOptions().listInternal(true))
                 .names()
                 .get();
-        return new ReplicasOf(
+        return new ReplicaDrainPlan(
                 node,
                 topics.describe(names).values(),
                 running,
@@ -147,21 +148,21 @@ final class NodeDrainCommand implements Callable<Integer> {
                         .keySet());
     }
 
-    private static List<String> plan(String moving, ReplicasOf replicas) {
+    private static List<String> plan(String moving, ReplicaDrainPlan replicas) {
         List<String> plan = new ArrayList<>();
         plan.add(moving);
         if (!replicas.onTheWay().isEmpty()) {
-            plan.add("  " + Wording.count(replicas.onTheWay().size(), "partition") + " already being reassigned: "
-                    + Wording.names(replicas.onTheWay()));
+            plan.add("  " + DisplayFormat.count(replicas.onTheWay().size(), "partition") + " already being reassigned: "
+                    + DisplayFormat.names(replicas.onTheWay()));
         }
         if (!replicas.staying().isEmpty()) {
-            plan.add("  " + Wording.count(replicas.staying().size(), "partition")
+            plan.add("  " + DisplayFormat.count(replicas.staying().size(), "partition")
                     + " cannot be moved until another broker joins, because every other live broker already has a"
-                    + " replica: " + Wording.names(replicas.staying()));
+                    + " replica: " + DisplayFormat.names(replicas.staying()));
         }
         if (!replicas.offline().isEmpty()) {
-            plan.add("  " + Wording.count(replicas.offline().size(), "partition")
-                    + " cannot be moved without a leader: " + Wording.names(replicas.offline()));
+            plan.add("  " + DisplayFormat.count(replicas.offline().size(), "partition")
+                    + " cannot be moved without a leader: " + DisplayFormat.names(replicas.offline()));
         }
         return plan;
     }

@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,7 +56,7 @@ final class NodeInstancesCommand implements Callable<Integer> {
                         .get();
             }
             console.say("Broker " + node + " uses "
-                    + Wording.count(instances(topics.admin(), resource), "partition instance") + ".");
+                    + DisplayFormat.count(instances(topics.admin(), resource), "partition instance") + ".");
         }
         return ExitCode.OK;
     }

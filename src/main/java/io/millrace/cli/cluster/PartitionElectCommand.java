@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +105,7 @@ final class PartitionElectCommand implements Callable<Integer> {
                 failed.add(partition + ": " + failure.get().getMessage());
             }
         });
-        console.say("Completed leader election for " + Wording.count(elected.size(), "partition")
+        console.say("Completed leader election for " + DisplayFormat.count(elected.size(), "partition")
                 + (elected.isEmpty() ? "." : ": " + String.join(", ", elected) + "."));
         failed.forEach(console::note);
         return failed.isEmpty() ? ExitCode.OK : ExitCode.FAILED;

@@ -6,9 +6,9 @@ import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -144,7 +144,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
         Map<TopicPartition, Optional<NewPartitionReassignment>> changes = new HashMap<>();
         underWay.keySet().forEach(partition -> changes.put(partition, Optional.empty()));
         topics.admin().alterPartitionReassignments(changes).all().get();
-        console.say("Canceled " + Wording.count(changes.size(), "reassignment") + " of topic " + name + ".");
+        console.say("Canceled " + DisplayFormat.count(changes.size(), "reassignment") + " of topic " + name + ".");
         takeOffThrottle(topics);
     }
 
@@ -198,7 +198,7 @@ final class PartitionReassignCommand implements Callable<Integer> {
             }
             throw refused;
         }
-        console.say("Started reassigning " + Wording.count(changes.size(), "partition") + " of topic " + name
+        console.say("Started reassigning " + DisplayFormat.count(changes.size(), "partition") + " of topic " + name
                 + ". Run 'millrace partition reassign " + name + "' to check progress.");
     }
 }

@@ -18,11 +18,11 @@ public final class DeadLetterCommand implements Runnable {
 
     public static CommandLine withSubcommands(Console console) {
         return new CommandLine(new DeadLetterCommand())
-                .addSubcommand("list", new LetterListCommand(console))
-                .addSubcommand("show", new LetterShowCommand(console))
-                .addSubcommand("redrive", new LetterRedriveCommand(console))
-                .addSubcommand("cancel", new LetterCancelCommand(console))
-                .addSubcommand("discard", new LetterDiscardCommand(console));
+                .addSubcommand("list", new DeadLetterListCommand(console))
+                .addSubcommand("show", new DeadLetterShowCommand(console))
+                .addSubcommand("redrive", new DeadLetterRedriveCommand(console))
+                .addSubcommand("cancel", new DeadLetterCancelCommand(console))
+                .addSubcommand("discard", new DeadLetterDiscardCommand(console));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.millrace.cli.deadletter;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import picocli.CommandLine.Mixin;
 
@@ -12,11 +12,11 @@ final class HttpOption {
     @Mixin
     private NodeOptions options = new NodeOptions();
 
-    NodeHttp node() {
+    BrokerHttpClient node() {
         return options.node();
     }
 
     static String path(String topic, String rest) {
-        return "/admin/dead-letters/" + NodeHttp.escaped(topic) + rest;
+        return "/admin/dead-letters/" + BrokerHttpClient.escaped(topic) + rest;
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.cli.group;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -78,10 +78,12 @@ final class GroupDeadLetterCommand implements Callable<Integer> {
                 .put("offsets", new JsonArray(offsets))
                 .put("error", error)
                 .put("advance", !stay);
-        String path = "/admin/groups/" + NodeHttp.escaped(groupId) + "/dead-letters" + (execute ? "" : "?dry_run=true");
+        String path = "/admin/groups/" + BrokerHttpClient.escaped(groupId) + "/dead-letters"
+                + (execute ? "" : "?dry_run=true");
         JsonObject done = http.node().post(path, wish);
         JsonObject position = done.getJsonObject("position");
-        console.line(Wording.count(done.getLong("letters"), "record") + " to " + done.getString("dead_letter_topic")
+        console.line(DisplayFormat.count(done.getLong("letters"), "record") + " to "
+                + done.getString("dead_letter_topic")
                 + "; committed offset of " + groupId + " for " + place + ": " + shown(position, "before") + " -> "
                 + shown(position, "after"));
         if (!done.getJsonArray("missing").isEmpty()) {

@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,10 +45,10 @@ final class GroupDeleteCommand implements Callable<Integer> {
                     new ArrayList<>(List.of("These groups and their committed offsets will be permanently deleted:"));
             for (ConsumerGroupDescription group : groups.describe(groupIds).values()) {
                 int offsets = groups.committed(group.groupId()).size();
-                plan.add("  " + group.groupId() + ": " + Wording.count(offsets, "committed offset"));
+                plan.add("  " + group.groupId() + ": " + DisplayFormat.count(offsets, "committed offset"));
                 StreamsState kept = StreamsState.of(group.groupId(), List.of(), groups.admin());
                 if (!kept.isEmpty()) {
-                    plan.add("    The application's state remains in " + Wording.names(kept.topics())
+                    plan.add("    The application's state remains in " + DisplayFormat.names(kept.topics())
                             + ". Delete these topics too. Otherwise, a restarted application reprocesses all records on top"
                             + " of the old state.");
                 }

@@ -3,9 +3,9 @@ package io.millrace.cli.group;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +67,7 @@ final class GroupDescribeCommand implements Callable<Integer> {
     private void heading(ConsumerGroupDescription group) {
         String assignor = group.partitionAssignor().isEmpty() ? "" : ", assignor " + group.partitionAssignor();
         console.line("Group " + group.groupId() + ", " + group.type() + ", " + group.groupState() + ", "
-                + Wording.count(group.members().size(), "member") + assignor + ", coordinator "
+                + DisplayFormat.count(group.members().size(), "member") + assignor + ", coordinator "
                 + group.coordinator().idString());
     }
 
@@ -110,10 +110,10 @@ final class GroupDescribeCommand implements Callable<Integer> {
         table.print(console);
         int unknown = lag ? partitions.size() - ends.size() : 0;
         if (unknown > 0) {
-            console.line("Total lag: unknown, at least " + Wording.count(total, "record") + ". No leader responded for "
-                    + Wording.count(unknown, "partition") + ".");
+            console.line("Total lag: unknown, at least " + DisplayFormat.count(total, "record")
+                    + ". No leader responded for " + DisplayFormat.count(unknown, "partition") + ".");
         } else if (lag) {
-            console.line("Total lag: " + Wording.count(total, "record"));
+            console.line("Total lag: " + DisplayFormat.count(total, "record"));
         }
         return unknown == 0;
     }

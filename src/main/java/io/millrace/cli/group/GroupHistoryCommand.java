@@ -1,12 +1,12 @@
 package io.millrace.cli.group;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -36,14 +36,15 @@ final class GroupHistoryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        NodeHttp node = http.node();
-        NodeHttp.Answer answer = node.send("GET", "/admin/groups/" + NodeHttp.escaped(groupId) + "/history", "");
+        BrokerHttpClient node = http.node();
+        BrokerHttpClient.Answer answer =
+                node.send("GET", "/admin/groups/" + BrokerHttpClient.escaped(groupId) + "/history", "");
         if (answer.errorCode() == GROUP_NOT_FOUND) {
             throw CommandFailure.failed(
                     "Group " + groupId + " does not exist. Run 'millrace group list' to list groups.");
         }
         JsonObject history = (JsonObject) node.expect(answer);
-        console.line("Group " + groupId + ": " + Wording.count(history.getLong("count", 0L), "rebalance")
+        console.line("Group " + groupId + ": " + DisplayFormat.count(history.getLong("count", 0L), "rebalance")
                 + " since the current coordinator loaded the group");
         JsonArray rebalances = history.getJsonArray("rebalances", new JsonArray());
         Table table = new Table("started", "duration", "generation", "members", "expected", "reasons");

@@ -4,9 +4,9 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.StartPosition;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +131,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
                 return ExitCode.OK;
             }
             groups.move(groupId, plan);
-            console.say("Reset " + Wording.count(plan.size(), "offset") + " of group " + groupId + ".");
+            console.say("Reset " + DisplayFormat.count(plan.size(), "offset") + " of group " + groupId + ".");
             if (toDelete.isPresent()) {
                 toDelete.get().delete().forEach(console::say);
             }
@@ -193,7 +193,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
             int number = Integer.parseInt(part);
             if (number >= count) {
                 throw CommandFailure.failed("Topic " + topic + " has no partition " + number + ". It has "
-                        + Wording.count(count, "partition") + ", numbered from 0.");
+                        + DisplayFormat.count(count, "partition") + ", numbered from 0.");
             }
             numbers.add(number);
         }

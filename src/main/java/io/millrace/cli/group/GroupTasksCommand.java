@@ -55,7 +55,7 @@ final class GroupTasksCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, ExecutionException {
         try (Groups groups = Groups.connect(client)) {
-            Optional<StreamsGroupDescription> group = new StreamsGroups(groups.admin()).describe(groupId);
+            Optional<StreamsGroupDescription> group = new StreamsGroupAdmin(groups.admin()).describe(groupId);
             if (group.isEmpty()) {
                 groups.describe(List.of(groupId)); // Fails if the group does not exist at all.
                 throw CommandFailure.failed("Group " + groupId

@@ -3,7 +3,7 @@ package io.millrace.cli.group;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.common.text.NearNames;
+import io.millrace.common.text.NameSuggestions;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
 final class Groups implements AutoCloseable {
     private final Admin admin;
     private final String bootstrap;
-    private final SharedGroups shared;
+    private final ShareGroupAdmin shared;
 
     private Groups(Admin admin, String bootstrap) {
         this.admin = admin;
         this.bootstrap = bootstrap;
-        this.shared = new SharedGroups(admin);
+        this.shared = new ShareGroupAdmin(admin);
     }
 
     static Groups connect(ClientOptions client) {
@@ -72,7 +72,7 @@ final class Groups implements AutoCloseable {
                     admin.describeConsumerGroups(List.of(groupId)).all().get().get(groupId));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof GroupIdNotFoundException) {
-                Optional<ConsumerGroupDescription> streams = new StreamsGroups(admin).find(groupId);
+                Optional<ConsumerGroupDescription> streams = new StreamsGroupAdmin(admin).find(groupId);
                 return streams.isPresent() ? streams : shared.find(groupId);
             }
             throw e;
@@ -104,7 +104,7 @@ final class Groups implements AutoCloseable {
                 .map(GroupListing::groupId)
                 .toList();
         return CommandFailure.failed("Group " + groupId + " does not exist at " + bootstrap + "."
-                + NearNames.hint(groupId, known) + " Run 'millrace group list' to list groups.");
+                + NameSuggestions.hint(groupId, known) + " Run 'millrace group list' to list groups.");
     }
 
     /** Returns the committed offsets of a group, sorted by partition. The group must have been looked up first. */

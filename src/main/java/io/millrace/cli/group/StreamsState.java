@@ -1,8 +1,8 @@
 package io.millrace.cli.group;
 
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.cli.terminal.Wording;
-import io.millrace.common.text.ApplicationTopics;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.common.text.StreamsInternalTopics;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +33,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         own.removeAll(kept);
         boolean byName = false;
         if (!named.isEmpty()) {
-            Optional<Set<String>> topology = new StreamsGroups(admin).internalTopics(groupId);
+            Optional<Set<String>> topology = new StreamsGroupAdmin(admin).internalTopics(groupId);
             if (topology.isPresent()) {
                 own.retainAll(topology.get());
             } else {
@@ -51,7 +51,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
 
     /** Returns the topics whose names match the application, regardless of their owner. */
     static List<String> namedLike(String groupId, Admin admin) throws InterruptedException, ExecutionException {
-        return ApplicationTopics.of(groupId, admin.listTopics().names().get());
+        return StreamsInternalTopics.of(groupId, admin.listTopics().names().get());
     }
 
     /** A topic belongs to another group if that group's topology names it, or if that group's id is the longer match. */
@@ -60,11 +60,11 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         Set<String> claimed = new HashSet<>();
         for (GroupListing listing : admin.listGroups().all().get()) {
             String other = listing.groupId();
-            List<String> shared = ApplicationTopics.of(other, named);
+            List<String> shared = StreamsInternalTopics.of(other, named);
             if (other.length() > groupId.length()) {
                 claimed.addAll(shared);
             } else if (!other.equals(groupId) && !shared.isEmpty()) {
-                new StreamsGroups(admin).internalTopics(other).ifPresent(claimed::addAll);
+                new StreamsGroupAdmin(admin).internalTopics(other).ifPresent(claimed::addAll);
             }
         }
         return claimed;
@@ -89,14 +89,15 @@ record StreamsState(String application, List<String> topics, List<String> foreig
                     + ". Exclude its topics with --keep-topic.");
         }
         if (!foreign.isEmpty()) {
-            plan.add("Not deleted, because they may belong to another application: " + Wording.names(foreign) + ".");
+            plan.add("Not deleted, because they may belong to another application: " + DisplayFormat.names(foreign)
+                    + ".");
         }
         return plan;
     }
 
     private boolean fitsLongerId(String topic) {
         String longer = topic.substring(0, topic.indexOf('-', application.length() + 1));
-        return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && ApplicationTopics.isOf(longer, topic);
+        return !longer.matches(".*-(COGROUP)?K(STREAM|TABLE)") && StreamsInternalTopics.isOf(longer, topic);
     }
 
     /** Deletes the topics and returns the remaining manual steps. */
@@ -104,7 +105,7 @@ record StreamsState(String application, List<String> topics, List<String> foreig
         admin.deleteTopics(topics).all().get();
         return topics.isEmpty()
                 ? List.of()
-                : List.of("Deleted " + Wording.count(topics.size(), "internal topic") + ".", localState());
+                : List.of("Deleted " + DisplayFormat.count(topics.size(), "internal topic") + ".", localState());
     }
 
     private static String localState() {

@@ -1,7 +1,7 @@
 package io.millrace.cli.mirror;
 
+import io.millrace.mirror.compare.FailbackProgressGroup.Written;
 import io.millrace.mirror.compare.OffsetRange;
-import io.millrace.mirror.compare.WayBackGroup.Written;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,12 +67,12 @@ final class ForeignWrites {
 
     /** Counts from the first record in a range. It may have none, because a coordinator can write a marker twice. */
     private long between(TopicPartition partition, long from, long to, IsolationLevel isolation) {
-        try (KafkaConsumer<byte[], byte[]> consumer = WayBack.reader(there, isolation)) {
+        try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.reader(there, isolation)) {
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));
-            consumer.seek(partition, Math.max(from, consumer.position(partition, WayBack.PATIENCE)));
-            Timer timer = Time.SYSTEM.timer(WayBack.PATIENCE);
-            for (; consumer.position(partition, WayBack.PATIENCE) < to; timer.update()) {
+            consumer.seek(partition, Math.max(from, consumer.position(partition, FailbackReplicator.PATIENCE)));
+            Timer timer = Time.SYSTEM.timer(FailbackReplicator.PATIENCE);
+            for (; consumer.position(partition, FailbackReplicator.PATIENCE) < to; timer.update()) {
                 if (timer.isExpired()) {
                     throw new TimeoutException("Timed out reading the records of " + partition + " from the source");
                 }

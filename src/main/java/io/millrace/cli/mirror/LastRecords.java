@@ -27,17 +27,17 @@ final class LastRecords {
 
     private LastRecords() {}
 
-    /** Fails with a timeout when nothing can be read for {@link WayBack#PATIENCE}. */
+    /** Fails with a timeout when nothing can be read for {@link FailbackReplicator#PATIENCE}. */
     static Map<TopicPartition, List<RecordChecksum>> read(
             Map<String, Object> cluster, Map<TopicPartition, OffsetRange> ranges, IsolationLevel isolation) {
         Map<TopicPartition, List<RecordChecksum>> read = new HashMap<>();
         ranges.keySet().forEach(partition -> read.put(partition, new ArrayList<>()));
         Map<TopicPartition, OffsetRange> open = new HashMap<>(ranges);
         open.values().removeIf(OffsetRange::isEmpty);
-        try (KafkaConsumer<byte[], byte[]> consumer = WayBack.reader(cluster, isolation)) {
+        try (KafkaConsumer<byte[], byte[]> consumer = FailbackReplicator.reader(cluster, isolation)) {
             consumer.assign(List.copyOf(open.keySet()));
             open.forEach((partition, range) -> consumer.seek(partition, range.start()));
-            Timer timer = Time.SYSTEM.timer(WayBack.PATIENCE);
+            Timer timer = Time.SYSTEM.timer(FailbackReplicator.PATIENCE);
             for (; !open.isEmpty(); timer.update()) {
                 if (timer.isExpired()) {
                     throw new TimeoutException("Timed out reading the last records of "
@@ -54,7 +54,7 @@ final class LastRecords {
                         consumer.pause(List.of(partition));
                         open.remove(partition);
                     }
-                    timer.reset(WayBack.PATIENCE.toMillis());
+                    timer.reset(FailbackReplicator.PATIENCE.toMillis());
                 });
             }
         }

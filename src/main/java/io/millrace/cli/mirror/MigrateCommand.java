@@ -1,12 +1,12 @@
 package io.millrace.cli.mirror;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import io.millrace.mirror.compare.Difference.Check;
 import io.vertx.core.json.JsonObject;
@@ -87,9 +87,9 @@ public final class MigrateCommand implements Callable<Integer> {
                     "--dry-run only shows the plan of --from. To check a cut-over in advance, use --verify.");
         }
         Set<Check> skipped = checks.skipped();
-        Links links = new Links(options.node());
-        boolean begun =
-                links.all().stream().anyMatch(link -> link.getString("name").equals(LINK));
+        LinkClient linkClient = new LinkClient(options.node());
+        boolean begun = linkClient.all().stream()
+                .anyMatch(link -> link.getString("name").equals(LINK));
         if (cutOver || undo || verify || !source.isGiven()) {
             if (!begun) {
                 throw source.isGiven()
@@ -99,79 +99,80 @@ public final class MigrateCommand implements Callable<Integer> {
                                 "No migration is in progress. Start one with: millrace migrate --from host:port");
             }
         } else {
-            begin(links);
+            begin(linkClient);
             if (dryRun) {
                 return ExitCode.OK;
             }
         }
         if (cutOver) {
-            return cutOver(links, skipped);
+            return cutOver(linkClient, skipped);
         }
         if (verify) {
             return MirrorVerifyCommand.report(
-                    console, Verification.run(links, clock, LINK, List.of(), skipped, Verification.SETTLE));
+                    console, Verification.run(linkClient, clock, LINK, List.of(), skipped, Verification.SETTLE));
         }
-        return undo ? undo(links) : show(links, skipped);
+        return undo ? undo(linkClient) : show(linkClient, skipped);
     }
 
-    private int show(Links links, Set<Check> skipped) throws InterruptedException {
-        JsonObject link = new MigrationTable(console, clock, links, LINK).awaitVerified(skipped);
+    private int show(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
+        JsonObject link = new MigrationTable(console, clock, linkClient, LINK).awaitVerified(skipped);
         console.note(
                 link.getLong("following") == 0
-                        ? "The cut-over is complete: " + Wording.count(link.getLong("own"), "topic")
+                        ? "The cut-over is complete: " + DisplayFormat.count(link.getLong("own"), "topic")
                                 + " promoted. Run 'millrace mirror delete " + LINK + "' to remove the link."
                         : "The mirror topics have caught up, and new records are mirrored continuously. Stop the"
                                 + " producers and consumers, then run: millrace migrate --cut-over");
         return ExitCode.OK;
     }
 
-    private void begin(Links links) throws InterruptedException, IOException {
+    private void begin(LinkClient linkClient) throws InterruptedException, IOException {
         JsonObject link = source.link(LINK);
-        List<String> plan = SourcePlan.of(links.plan(link)).lines(link);
+        List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
         if (dryRun) {
             plan.forEach(console::note);
         } else {
             Confirmation.require(console, plan, yes);
-            links.create(link);
+            linkClient.create(link);
         }
     }
 
-    private int cutOver(Links links, Set<Check> skipped) throws InterruptedException {
-        List<String> promoted = new TakeOver(console, clock, links).finish(LINK, List.of("*"), cutOverOptions, skipped);
-        if (promoted.isEmpty() && links.one(LINK).getLong("own") == 0) {
+    private int cutOver(LinkClient linkClient, Set<Check> skipped) throws InterruptedException {
+        List<String> promoted =
+                new CutOverRunner(console, clock, linkClient).finish(LINK, List.of("*"), cutOverOptions, skipped);
+        if (promoted.isEmpty() && linkClient.one(LINK).getLong("own") == 0) {
             throw CommandFailure.failed(
                     "No topics were migrated. Run 'millrace mirror describe " + LINK + "' to see the errors.");
         }
         console.note(
                 promoted.isEmpty()
                         ? "All topics are already writable."
-                        : "The cut-over is complete: " + Wording.count(promoted.size(), "topic")
+                        : "The cut-over is complete: " + DisplayFormat.count(promoted.size(), "topic")
                                 + " now writable. Start producers and consumers with the bootstrap address of this cluster.");
         console.note("When you no longer need the source cluster, run: millrace mirror delete " + LINK);
         return ExitCode.OK;
     }
 
-    private int undo(Links links) throws InterruptedException, IOException {
-        JsonObject link = links.one(LINK);
+    private int undo(LinkClient linkClient) throws InterruptedException, IOException {
+        JsonObject link = linkClient.one(LINK);
         if (link.getLong("own") > 0) {
-            throw CommandFailure.failed(
-                    "The migration cannot be undone after the cut-over: " + Wording.count(link.getLong("own"), "topic")
-                            + " may have records that exist only on this cluster. Use 'millrace mirror back' to replicate"
-                            + " them to the source, and 'millrace mirror delete " + LINK + "' to remove the link.");
+            throw CommandFailure.failed("The migration cannot be undone after the cut-over: "
+                    + DisplayFormat.count(link.getLong("own"), "topic")
+                    + " may have records that exist only on this cluster. Use 'millrace mirror back' to replicate"
+                    + " them to the source, and 'millrace mirror delete " + LINK + "' to remove the link.");
         }
-        List<String> copies = Links.objects(link.getJsonArray("topics")).stream()
+        List<String> copies = LinkClient.objects(link.getJsonArray("topics")).stream()
                 .filter(topic -> topic.getString("state").equals("follows"))
                 .map(topic -> topic.getString("topic"))
                 .toList();
         Confirmation.require(
                 console,
-                List.of(Wording.count(copies.size(), "mirror topic")
-                        + " will be deleted from this cluster and kept at the source: " + Wording.names(copies)),
+                List.of(DisplayFormat.count(copies.size(), "mirror topic")
+                        + " will be deleted from this cluster and kept at the source: " + DisplayFormat.names(copies)),
                 yes);
         for (String topic : copies) {
-            options.node().delete("/admin/topics/" + NodeHttp.escaped(topic));
+            options.node().delete("/admin/topics/" + BrokerHttpClient.escaped(topic));
         }
-        links.delete(LINK);
+        linkClient.delete(LINK);
         console.note("Deleted the mirror topics and the link. Any ACLs, quotas and group configs that were"
                 + " mirrored remain on this cluster.");
         return ExitCode.OK;

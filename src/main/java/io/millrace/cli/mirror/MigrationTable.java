@@ -2,8 +2,8 @@ package io.millrace.cli.mirror;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import io.millrace.mirror.compare.Difference.Check;
 import io.vertx.core.json.JsonObject;
@@ -27,17 +27,17 @@ final class MigrationTable {
 
     private final Console console;
     private final Clock clock;
-    private final Links links;
+    private final LinkClient linkClient;
     private final String link;
     private final Deque<Look> looks = new ArrayDeque<>();
     private List<String> shown = List.of();
 
     private record Look(long atMs, long records, long bytes) {}
 
-    MigrationTable(Console console, Clock clock, Links links, String link) {
+    MigrationTable(Console console, Clock clock, LinkClient linkClient, String link) {
         this.console = console;
         this.clock = clock;
-        this.links = links;
+        this.linkClient = linkClient;
         this.link = link;
     }
 
@@ -45,8 +45,8 @@ final class MigrationTable {
     JsonObject awaitVerified(Set<Check> skipped) throws InterruptedException {
         long deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
         while (true) {
-            JsonObject now = links.again(link);
-            List<JsonObject> topics = Links.objects(now.getJsonArray("topics"));
+            JsonObject now = linkClient.again(link);
+            List<JsonObject> topics = LinkClient.objects(now.getJsonArray("topics"));
             if (now.getLong("following") > 0 || topics.isEmpty()) {
                 print(now, topics);
             }
@@ -57,7 +57,7 @@ final class MigrationTable {
             if (!topics.stream().allMatch(MigrationTable::isSettled)) {
                 deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
             } else if (!topics.isEmpty() || expired) {
-                Verification result = Verification.run(links, clock, link, List.of(), skipped, Duration.ZERO);
+                Verification result = Verification.run(linkClient, clock, link, List.of(), skipped, Duration.ZERO);
                 if (!result.blocks() || expired) {
                     result.require(
                             console,
@@ -95,7 +95,7 @@ final class MigrationTable {
 
     /** Returns whether each partition has caught up or has an error, so that waiting is pointless. */
     private static boolean isSettled(JsonObject topic) {
-        List<JsonObject> partitions = Links.objects(topic.getJsonArray("partitions"));
+        List<JsonObject> partitions = LinkClient.objects(topic.getJsonArray("partitions"));
         Predicate<JsonObject> failed = partition -> partition.getString("trouble") != null;
         Predicate<JsonObject> caughtUp = partition ->
                 !partition.getBoolean("first_copy", false) && partition.getLong("ms_behind") < CAUGHT_UP_MS;
@@ -120,28 +120,29 @@ final class MigrationTable {
     }
 
     private String total(JsonObject now) {
-        if (Links.objects(now.getJsonArray("topics")).stream().allMatch(topic -> topic.getLong("source_end") == 0)) {
+        if (LinkClient.objects(now.getJsonArray("topics")).stream()
+                .allMatch(topic -> topic.getLong("source_end") == 0)) {
             return "Waiting for end offsets from the source.";
         }
         long missing = now.getLong("records_behind");
         Look first = looks.getFirst();
         Look last = looks.getLast();
         if (!now.getBoolean("lag_known", true)) {
-            return Wording.count(last.records(), "record") + " mirrored, lag: "
+            return DisplayFormat.count(last.records(), "record") + " mirrored, lag: "
                     + MirrorDescribeCommand.recordsBehind(now);
         }
         double seconds = Math.max(1, last.atMs() - first.atMs()) / 1e3;
         double rate = (last.records() - first.records()) / seconds;
         String left = missing == 0
                 ? ""
-                : rate < 1 ? ", no progress" : ", " + Spans.of(Math.round(missing / rate)) + " remaining";
+                : rate < 1 ? ", no progress" : ", " + CompactDurations.of(Math.round(missing / rate)) + " remaining";
         return String.format(
                 Locale.ROOT,
                 "%d %% of %s, %,.0f records/s, %s/s%s",
                 percent(last.records(), missing),
-                Wording.count(last.records() + missing, "record"),
+                DisplayFormat.count(last.records() + missing, "record"),
                 rate,
-                Wording.bytes((last.bytes() - first.bytes()) / seconds),
+                DisplayFormat.bytes((last.bytes() - first.bytes()) / seconds),
                 left);
     }
 

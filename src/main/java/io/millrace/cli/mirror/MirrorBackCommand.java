@@ -5,8 +5,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
@@ -124,9 +124,10 @@ final class MirrorBackCommand implements Callable<Integer> {
         Set<Check> skipped = checks.skipped();
         try (Admin here = options.admin();
                 Admin other = Admin.create(there)) {
-            BackTopics selection = new BackTopics(here, other, name -> wanted.take(name) && !unwanted.take(name));
+            FailbackTopics selection =
+                    new FailbackTopics(here, other, name -> wanted.take(name) && !unwanted.take(name));
             Confirmation.require(console, plan(selection.find()), yes);
-            keepWriting(new BackVerifier(selection, options.properties(Map.of()), there), skipped);
+            keepWriting(new FailbackVerifier(selection, options.properties(Map.of()), there), skipped);
             return ExitCode.OK;
         } catch (ExecutionException | KafkaException failed) {
             throw isReplaced(failed)
@@ -138,21 +139,21 @@ final class MirrorBackCommand implements Callable<Integer> {
         }
     }
 
-    private List<String> plan(BackTopics.Found found) {
+    private List<String> plan(FailbackTopics.Found found) {
         if (found.shared().isEmpty()) {
             throw CommandFailure.failed("No topic on this cluster was migrated from " + to
                     + ". Topics are matched by topic ID, not by name.");
         }
         List<String> plan = new ArrayList<>();
         plan.add("New records will be replicated to " + to + ". No other producer may write to these topics there: "
-                + Wording.names(List.copyOf(found.shared().keySet())));
+                + DisplayFormat.names(List.copyOf(found.shared().keySet())));
         if (!found.growing().isEmpty()) {
             plan.add("Partitions that were added on this cluster will be added at the source: "
-                    + Wording.names(List.copyOf(found.growing())));
+                    + DisplayFormat.names(List.copyOf(found.growing())));
         }
         if (!found.onlyHere().isEmpty()) {
             plan.add("These topics were not migrated from the source and will not be replicated back: "
-                    + Wording.names(List.copyOf(found.onlyHere().keySet())));
+                    + DisplayFormat.names(List.copyOf(found.onlyHere().keySet())));
         }
         return plan;
     }
@@ -169,12 +170,12 @@ final class MirrorBackCommand implements Callable<Integer> {
     /**
      * Retries while a cluster is temporarily unavailable, because this runs for as long as the other cluster is kept.
      */
-    private void keepWriting(BackVerifier verifier, Set<Check> skipped)
+    private void keepWriting(FailbackVerifier verifier, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         boolean begun = false;
         while (true) {
-            try (WayBack back = new WayBack(verifier.settingsHere(), verifier.settingsThere())) {
-                BackTopics.Found found = verifier.topics().find();
+            try (FailbackReplicator back = new FailbackReplicator(verifier.settingsHere(), verifier.settingsThere())) {
+                FailbackTopics.Found found = verifier.topics().find();
                 verifier.topics().addPartitions(found);
                 begun |= !found.growing().isEmpty(); // The new partitions may not have leaders yet.
                 back.begin(found.partitions());
@@ -183,7 +184,7 @@ final class MirrorBackCommand implements Callable<Integer> {
                     return;
                 }
             } catch (ExecutionException | KafkaException failed) {
-                Optional<String> passing = PassingTrouble.of(failed);
+                Optional<String> passing = RetriableErrors.of(failed);
                 if (!begun || passing.isEmpty()) {
                     throw failed;
                 }
@@ -195,7 +196,8 @@ final class MirrorBackCommand implements Callable<Integer> {
     }
 
     /** Returns true once it has finished, and false when the partitions have changed and it has to begin again. */
-    private boolean write(WayBack back, BackVerifier verifier, BackTopics.Found begun, Set<Check> skipped)
+    private boolean write(
+            FailbackReplicator back, FailbackVerifier verifier, FailbackTopics.Found begun, Set<Check> skipped)
             throws ExecutionException, InterruptedException {
         long nextStatusMs = clock.monotonicMs();
         while (true) {
@@ -206,7 +208,7 @@ final class MirrorBackCommand implements Callable<Integer> {
             if (!done && (onlyWaiting || clock.monotonicMs() < nextStatusMs)) {
                 continue;
             }
-            BackTopics.Found found = verifier.topics().find();
+            FailbackTopics.Found found = verifier.topics().find();
             if (!found.shared().equals(begun.shared())) {
                 console.note("Topics or partitions have changed. Continuing with the current ones.");
                 return false;
@@ -215,7 +217,7 @@ final class MirrorBackCommand implements Callable<Integer> {
                     positions(verifier.topics().here());
             List<Difference> unmoved = back.bringPositions(committed);
             long lost = back.deleted();
-            console.note("Replicated " + Wording.count(written, "record") + " back, lag: " + back.missing() + "."
+            console.note("Replicated " + DisplayFormat.count(written, "record") + " back, lag: " + back.missing() + "."
                     + (lost == 0 ? "" : " " + lost + " offsets were deleted here before they were replicated."));
             if (!done) {
                 unmoved.forEach(difference -> console.note(difference.message()));
@@ -227,7 +229,7 @@ final class MirrorBackCommand implements Callable<Integer> {
         }
     }
 
-    private boolean isQuiet(WayBack back, BackVerifier verifier, BackTopics.Found found)
+    private boolean isQuiet(FailbackReplicator back, FailbackVerifier verifier, FailbackTopics.Found found)
             throws ExecutionException, InterruptedException {
         Optional<String> pending =
                 verifier.pending(back, found.partitions(), clock.nowMs(), quietPeriod.map(Duration::toMillis));
@@ -238,9 +240,9 @@ final class MirrorBackCommand implements Callable<Integer> {
 
     /** False if records arrived during the verification; a difference ends the command. */
     private boolean isVerified(
-            WayBack back,
-            BackVerifier verifier,
-            BackTopics.Found found,
+            FailbackReplicator back,
+            FailbackVerifier verifier,
+            FailbackTopics.Found found,
             Map<String, Map<TopicPartition, OffsetAndMetadata>> committed,
             List<Difference> unmoved,
             Set<Check> skipped)

@@ -47,15 +47,15 @@ final class MirrorCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        Links links = new Links(options.node());
+        LinkClient linkClient = new LinkClient(options.node());
         JsonObject link = source.link(name);
-        List<String> plan = SourcePlan.of(links.plan(link)).lines(link);
+        List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
         if (dryRun) {
             plan.forEach(console::note);
             return ExitCode.OK;
         }
         Confirmation.require(console, plan, yes);
-        links.create(link);
+        linkClient.create(link);
         console.note("Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress.");
         return ExitCode.OK;
     }

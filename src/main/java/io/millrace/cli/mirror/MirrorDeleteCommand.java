@@ -3,8 +3,8 @@ package io.millrace.cli.mirror;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,17 +40,17 @@ final class MirrorDeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        Links links = new Links(options.node());
-        JsonObject link = links.one(links.name(Optional.of(name)));
+        LinkClient linkClient = new LinkClient(options.node());
+        JsonObject link = linkClient.one(linkClient.name(Optional.of(name)));
         if (link.getLong("following")
                 == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
             List<String> plan = new ArrayList<>(MirrorDescribeCommand.troubles(link, "left_behind"));
             plan.add("The address and credentials of " + link.getString("source") + " will be deleted. "
-                    + Wording.count(link.getLong("own"), "promoted topic") + " will be kept.");
+                    + DisplayFormat.count(link.getLong("own"), "promoted topic") + " will be kept.");
             plan.add("The source will no longer be checked for records that were written after the cut-over.");
             Confirmation.require(console, plan, yes);
         }
-        links.delete(name);
+        linkClient.delete(name);
         console.note("Deleted link " + name + ". Its topics were kept.");
         return ExitCode.OK;
     }

@@ -2,9 +2,9 @@ package io.millrace.cli.mirror;
 
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,15 +39,15 @@ final class MirrorDescribeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Links links = new Links(options.node());
-        JsonObject link = links.one(links.name(name));
+        LinkClient linkClient = new LinkClient(options.node());
+        JsonObject link = linkClient.one(linkClient.name(name));
         settings(link).forEach(console::say);
         Table table = partitions
                 ? new Table("topic", "partition", "end offset", "source end offset", "lag", "time lag")
                 : new Table("topic", "state", "lag", "time lag");
-        for (JsonObject topic : Links.objects(link.getJsonArray("topics"))) {
+        for (JsonObject topic : LinkClient.objects(link.getJsonArray("topics"))) {
             if (partitions) {
-                Links.objects(topic.getJsonArray("partitions"))
+                LinkClient.objects(topic.getJsonArray("partitions"))
                         .forEach(partition -> table.row(
                                 topic.getString("topic"),
                                 partition.getInteger("partition"),
@@ -92,7 +92,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
         }
         long throttle = link.getLong("max_bytes_per_second", 0L);
         if (throttle > 0) {
-            lines.add("It is throttled to " + Wording.bytes((double) throttle) + "/s.");
+            lines.add("It is throttled to " + DisplayFormat.bytes((double) throttle) + "/s.");
         }
         if (link.getBoolean("paused", false)) {
             lines.add("It is paused.");
@@ -119,7 +119,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
      */
     static String timeBehind(JsonObject status) {
         long ms = status.getLong("ms_behind");
-        return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : Spans.behind(ms);
+        return ms < 1_000 && !status.getBoolean("lag_known", true) ? "unknown" : CompactDurations.behind(ms);
     }
 
     /** Each broker reports only its own errors, so a status without some brokers may look healthier than it is. */
@@ -137,7 +137,7 @@ final class MirrorDescribeCommand implements Callable<Integer> {
 
     /** The errors of one kind. */
     static List<String> troubles(JsonObject link, String kind) {
-        return Links.objects(link.getJsonArray("troubles")).stream()
+        return LinkClient.objects(link.getJsonArray("troubles")).stream()
                 .filter(trouble -> kind.equals(trouble.getString("kind")))
                 .map(trouble -> trouble.getString("trouble"))
                 .distinct()
@@ -152,8 +152,8 @@ final class MirrorDescribeCommand implements Callable<Integer> {
             return "an unknown number of records" + (records == 0 ? "" : ", at least " + records);
         }
         if (records > 0 || ms >= 1_000) {
-            return "at least " + Wording.count(records, "record") + ", from the last " + Spans.behind(ms)
-                    + " of writes";
+            return "at least " + DisplayFormat.count(records, "record") + ", from the last "
+                    + CompactDurations.behind(ms) + " of writes";
         }
         boolean troubled =
                 status.containsKey("troubles") && !troubles(status, "sync").isEmpty();
@@ -169,10 +169,10 @@ final class MirrorDescribeCommand implements Callable<Integer> {
      * @param link the topic's link, which has the error for a topic that is not mirrored at all
      */
     static String loss(JsonObject link, JsonObject topic) {
-        Stream<String> ofTopic = Links.objects(link.getJsonArray("troubles")).stream()
+        Stream<String> ofTopic = LinkClient.objects(link.getJsonArray("troubles")).stream()
                 .filter(trouble -> topic.getString("topic").equals(trouble.getString("topic")))
                 .map(trouble -> trouble.getString("trouble"));
-        Stream<String> ofPartitions = Links.objects(topic.getJsonArray("partitions")).stream()
+        Stream<String> ofPartitions = LinkClient.objects(topic.getJsonArray("partitions")).stream()
                 .map(partition -> partition.getString("trouble"));
         return Stream.concat(ofTopic, ofPartitions)
                 .filter(Objects::nonNull)
@@ -184,9 +184,9 @@ final class MirrorDescribeCommand implements Callable<Integer> {
     /** Returns the distinct error messages. */
     static List<String> troubles(JsonObject link) {
         Stream<String> ofTopics =
-                Links.objects(link.getJsonArray("troubles")).stream().map(trouble -> trouble.getString("trouble"));
-        Stream<String> ofPartitions = Links.objects(link.getJsonArray("topics")).stream()
-                .flatMap(topic -> Links.objects(topic.getJsonArray("partitions")).stream())
+                LinkClient.objects(link.getJsonArray("troubles")).stream().map(trouble -> trouble.getString("trouble"));
+        Stream<String> ofPartitions = LinkClient.objects(link.getJsonArray("topics")).stream()
+                .flatMap(topic -> LinkClient.objects(topic.getJsonArray("partitions")).stream())
                 .map(partition -> partition.getString("trouble"));
         return Stream.concat(ofTopics, ofPartitions)
                 .filter(Objects::nonNull)

@@ -4,8 +4,8 @@ import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import io.millrace.mirror.compare.Difference.Check;
 import io.millrace.mirror.compare.Difference.Severity;
@@ -32,7 +32,7 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     private final Clock clock;
 
     @Mixin
-    private CopiesOptions copies = new CopiesOptions();
+    private MirrorTopicOptions copies = new MirrorTopicOptions();
 
     @Option(
             names = {"-y", "--yes"},
@@ -54,18 +54,18 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         List<String> topics = copies.topics();
         Set<Check> skipped = checks.skipped();
-        Links links = new Links(options.node());
-        String link = links.name(copies.link());
-        Confirmation.require(console, plan(links.one(link), topics), yes);
-        JsonObject done = links.expect(
-                links.promote(link, Verification.scope(topics, skipped).put("now", true)));
+        LinkClient linkClient = new LinkClient(options.node());
+        String link = linkClient.name(copies.link());
+        Confirmation.require(console, plan(linkClient.one(link), topics), yes);
+        JsonObject done = linkClient.expect(
+                linkClient.promote(link, Verification.scope(topics, skipped).put("now", true)));
         List<String> promoted =
                 done.getJsonArray("promoted").stream().map(String::valueOf).toList();
         if (promoted.isEmpty()) {
             throw CommandFailure.failed(
                     "No topic was changed, because the topics were promoted or deleted in the meantime.");
         }
-        console.note("Now writable: " + Wording.names(promoted) + ".");
+        console.note("Now writable: " + DisplayFormat.names(promoted) + ".");
         JsonObject report = done.getJsonObject("verification");
         if (report == null) {
             reportUnknown(link, "this broker's version does not verify a failover");
@@ -73,7 +73,7 @@ final class MirrorFailoverCommand implements Callable<Integer> {
             Verification before = Verification.parse(report, skipped);
             print("Before the failover:", before);
             if (done.getBoolean("source_reachable")) {
-                reportLeftBehind(links, link, promoted, before);
+                reportLeftBehind(linkClient, link, promoted, before);
             } else {
                 reportUnknown(link, "the source is unreachable");
             }
@@ -82,11 +82,11 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     }
 
     /** The failover has taken effect, so no error here fails the command. */
-    private void reportLeftBehind(Links links, String link, List<String> promoted, Verification before)
+    private void reportLeftBehind(LinkClient linkClient, String link, List<String> promoted, Verification before)
             throws InterruptedException {
         Verification after;
         try {
-            after = Verification.leftBehind(links, clock, link, promoted);
+            after = Verification.leftBehind(linkClient, clock, link, promoted);
         } catch (CommandFailure failed) {
             console.note(String.valueOf(failed.getMessage()));
             reportUnknown(link, "the verification request failed");
@@ -122,7 +122,7 @@ final class MirrorFailoverCommand implements Callable<Integer> {
     private static List<String> plan(JsonObject link, List<String> names) {
         List<String> plan = new ArrayList<>();
         NamePatterns wanted = new NamePatterns(names);
-        for (JsonObject topic : Links.objects(link.getJsonArray("topics"))) {
+        for (JsonObject topic : LinkClient.objects(link.getJsonArray("topics"))) {
             if (topic.getString("state").equals("follows") && wanted.take(topic.getString("topic"))) {
                 plan.add("  " + topic.getString("topic") + " would lose " + MirrorDescribeCommand.loss(link, topic));
             }
@@ -134,8 +134,9 @@ final class MirrorFailoverCommand implements Callable<Integer> {
         }
         plan.add(
                 0,
-                Wording.count(plan.size(), "topic") + " will become writable, without any records that exist only at "
-                        + link.getString("source") + ":");
+                DisplayFormat.count(plan.size(), "topic")
+                        + " will become writable, without any records that exist only at " + link.getString("source")
+                        + ":");
         plan.addAll(MirrorDescribeCommand.troubles(link, "offsets"));
         plan.addAll(MirrorDescribeCommand.troubles(link, "sync"));
         if (link.getBoolean("paused", false)) {

@@ -24,8 +24,8 @@ final class MirrorListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Table table = new Table("link", "source", "mirroring", "promoted", "lag", "time lag", "errors", "state");
-        JsonObject overview = new Links(options.node()).overview();
-        for (JsonObject link : Links.objects(overview.getJsonArray("mirrors"))) {
+        JsonObject overview = new LinkClient(options.node()).overview();
+        for (JsonObject link : LinkClient.objects(overview.getJsonArray("mirrors"))) {
             boolean promoted = link.getLong("following") == 0 && link.getLong("own") > 0;
             table.row(
                     link.getString("name"),

@@ -30,9 +30,9 @@ final class MirrorPauseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Links links = new Links(options.node());
-        String link = links.name(name);
-        links.update(link, new JsonObject().put("paused", true));
+        LinkClient linkClient = new LinkClient(options.node());
+        String link = linkClient.name(name);
+        linkClient.update(link, new JsonObject().put("paused", true));
         console.note("Paused link " + link
                 + ". Resume it before retention at the source deletes records that are not yet mirrored.");
         return ExitCode.OK;

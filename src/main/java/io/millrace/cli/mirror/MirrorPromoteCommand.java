@@ -3,8 +3,8 @@ package io.millrace.cli.mirror;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,7 +25,7 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     private final Clock clock;
 
     @Mixin
-    private CopiesOptions copies = new CopiesOptions();
+    private MirrorTopicOptions copies = new MirrorTopicOptions();
 
     @Mixin
     private CutOverOptions cutOver = new CutOverOptions();
@@ -50,15 +50,15 @@ final class MirrorPromoteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         List<String> topics = copies.topics();
-        Links links = new Links(options.node());
-        List<String> promoted = new TakeOver(console, clock, links)
-                .finish(links.name(copies.link()), topics, cutOver, checks.skipped());
+        LinkClient linkClient = new LinkClient(options.node());
+        List<String> promoted = new CutOverRunner(console, clock, linkClient)
+                .finish(linkClient.name(copies.link()), topics, cutOver, checks.skipped());
         if (promoted.isEmpty()) {
             throw CommandFailure.failed(
                     "None of these topics is a mirror topic of the link. Run 'millrace mirror describe' to list"
                             + " its topics.");
         }
-        console.note("Now writable: " + Wording.names(promoted) + ".");
+        console.note("Now writable: " + DisplayFormat.names(promoted) + ".");
         return ExitCode.OK;
     }
 }

@@ -27,9 +27,9 @@ final class MirrorResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Links links = new Links(options.node());
-        String link = links.name(name);
-        links.update(link, new JsonObject().put("paused", false));
+        LinkClient linkClient = new LinkClient(options.node());
+        String link = linkClient.name(name);
+        linkClient.update(link, new JsonObject().put("paused", false));
         console.note("Resumed link " + link + ". Run 'millrace mirror describe " + link + "' to see its lag.");
         return ExitCode.OK;
     }

@@ -57,9 +57,9 @@ final class MirrorReverseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        Links links = new Links(options.node());
+        LinkClient linkClient = new LinkClient(options.node());
         JsonObject link = source.link(name).put("existing", true);
-        SourcePlan found = SourcePlan.of(links.plan(link));
+        SourcePlan found = SourcePlan.of(linkClient.plan(link));
         List<String> plan = new ArrayList<>();
         plan.add("Topics on this cluster will become read-only mirror topics.");
         plan.addAll(found.lines(link));
@@ -72,8 +72,8 @@ final class MirrorReverseCommand implements Callable<Integer> {
                 + " source.");
         Set<Check> skipped = checks.skipped();
         Confirmation.require(console, plan, yes);
-        links.create(link);
-        new MigrationTable(console, clock, links, name).awaitVerified(skipped);
+        linkClient.create(link);
+        new MigrationTable(console, clock, linkClient, name).awaitVerified(skipped);
         console.note(
                 "The topics now mirror the new source. Run 'millrace mirror describe " + name + "' to see their lag.");
         return ExitCode.OK;

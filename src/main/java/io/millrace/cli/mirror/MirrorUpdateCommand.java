@@ -96,8 +96,8 @@ final class MirrorUpdateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         JsonObject changes = changes();
-        Links links = new Links(options.node());
-        JsonObject link = links.update(links.name(name), changes);
+        LinkClient linkClient = new LinkClient(options.node());
+        JsonObject link = linkClient.update(linkClient.name(name), changes);
         MirrorDescribeCommand.settings(link).forEach(console::note);
         return ExitCode.OK;
     }

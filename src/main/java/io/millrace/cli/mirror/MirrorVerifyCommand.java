@@ -57,8 +57,9 @@ final class MirrorVerifyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Links links = new Links(options.node());
-        return report(console, Verification.run(links, clock, links.name(name), topics, checks.skipped(), timeout));
+        LinkClient linkClient = new LinkClient(options.node());
+        return report(
+                console, Verification.run(linkClient, clock, linkClient.name(name), topics, checks.skipped(), timeout));
     }
 
     /** Here a warning fails the command too: the question is whether the clusters agree, and not whether a cut-over is safe. */

@@ -1,6 +1,6 @@
 package io.millrace.cli.mirror;
 
-import io.millrace.cli.terminal.Wording;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class SourcePlan {
     }
 
     static SourcePlan of(JsonObject answer) {
-        List<JsonObject> topics = Links.objects(answer.getJsonArray("topics"));
+        List<JsonObject> topics = LinkClient.objects(answer.getJsonArray("topics"));
         return new SourcePlan(
                 topics.stream()
                         .filter(topic -> topic.getString("trouble") == null)
@@ -43,7 +43,7 @@ final class SourcePlan {
                 topics.stream()
                         .filter(topic -> topic.getString("trouble") != null)
                         .toList(),
-                Links.objects(answer.getJsonArray("groups")),
+                LinkClient.objects(answer.getJsonArray("groups")),
                 answer);
     }
 
@@ -70,8 +70,9 @@ final class SourcePlan {
         long records = losing.stream().mapToLong(topic -> topic.getLong("cut")).sum();
         return losing.isEmpty()
                 ? "No records will be truncated, because the new source has all records of these topics."
-                : Wording.count(records, "record") + " will be truncated, because the new source does not have them: "
-                        + Wording.names(losing.stream()
+                : DisplayFormat.count(records, "record")
+                        + " will be truncated, because the new source does not have them: "
+                        + DisplayFormat.names(losing.stream()
                                 .map(topic -> topic.getLong("cut") + " in " + topic.getString("topic"))
                                 .toList())
                         + ". They are saved next to the logs as unmirrored-OFFSET.log.";
@@ -88,38 +89,38 @@ final class SourcePlan {
         long partitions =
                 coming.stream().mapToLong(topic -> topic.getLong("partitions")).sum();
         lines.add("Mirroring from " + source.getString("bootstrap.servers") + " will include "
-                + Wording.count(coming.size(), "topic") + " with " + Wording.count(partitions, "partition")
+                + DisplayFormat.count(coming.size(), "topic") + " with " + DisplayFormat.count(partitions, "partition")
                 + size(link.getLong("max_bytes_per_second", 0L)) + ":");
         coming.stream()
                 .sorted(Comparator.comparingLong((JsonObject topic) -> bytes(topic))
                         .reversed())
                 .limit(20)
                 .forEach(topic -> lines.add("  " + topic.getString("topic") + ", "
-                        + Wording.count(topic.getLong("partitions"), "partition")
-                        + (topic.getLong("bytes") == null ? "" : ", " + Wording.bytes((double) bytes(topic)))));
+                        + DisplayFormat.count(topic.getLong("partitions"), "partition")
+                        + (topic.getLong("bytes") == null ? "" : ", " + DisplayFormat.bytes((double) bytes(topic)))));
         if (coming.size() > 20) {
             lines.add("  and " + (coming.size() - 20) + " more");
         }
         List<String> moving = named("classic", "consumer", "share", "streams");
-        lines.add("Committed offsets will be mirrored for " + Wording.count(moving.size(), "group")
-                + (moving.isEmpty() ? ". " + UNSEEN_GROUPS : ": " + Wording.names(moving)));
+        lines.add("Committed offsets will be mirrored for " + DisplayFormat.count(moving.size(), "group")
+                + (moving.isEmpty() ? ". " + UNSEEN_GROUPS : ": " + DisplayFormat.names(moving)));
         List<String> others = groups.stream()
                 .map(group -> group.getString("group"))
                 .filter(group -> !moving.contains(group))
                 .toList();
         if (!others.isEmpty()) {
-            lines.add("Committed offsets will not be mirrored for " + Wording.count(others.size(), "group")
-                    + " of a type that this version does not support: " + Wording.names(others));
+            lines.add("Committed offsets will not be mirrored for " + DisplayFormat.count(others.size(), "group")
+                    + " of a type that this version does not support: " + DisplayFormat.names(others));
         }
         if (link.getBoolean("rules", false)) {
-            lines.add(Wording.count(answer.getLong("rules"), "ACL")
+            lines.add(DisplayFormat.count(answer.getLong("rules"), "ACL")
                     + " will be mirrored. ACLs are enforced only if access control is enabled.");
         }
         if (link.getBoolean("quotas", false)) {
-            lines.add("Quotas will be copied for " + Wording.count(answer.getLong("quotas"), "client") + ".");
+            lines.add("Quotas will be copied for " + DisplayFormat.count(answer.getLong("quotas"), "client") + ".");
         }
         if (!texts("configured_groups").isEmpty()) {
-            lines.add("Group configs will be mirrored for: " + Wording.names(texts("configured_groups")));
+            lines.add("Group configs will be mirrored for: " + DisplayFormat.names(texts("configured_groups")));
         }
         List<String> dropped = texts("dropped_configs");
         dropped.stream().limit(MAX_DROPPED_CONFIGS).forEach(lines::add);
@@ -130,7 +131,8 @@ final class SourcePlan {
         List<String> users = texts("users");
         if (!users.isEmpty() || source.getString("security.protocol", "").startsWith("SASL")) {
             lines.add("Users will not be mirrored, because Kafka does not expose their credentials. Create them on"
-                    + " this cluster before they connect" + (users.isEmpty() ? "." : ": " + Wording.names(users)));
+                    + " this cluster before they connect"
+                    + (users.isEmpty() ? "." : ": " + DisplayFormat.names(users)));
         }
         staying.forEach(topic -> lines.add(
                 "Topic " + topic.getString("topic") + " will not be mirrored: " + topic.getString("trouble")));
@@ -165,8 +167,9 @@ final class SourcePlan {
         boolean throttled = throttle > 0 && throttle < BYTES_PER_SECOND;
         long seconds = Math.max(1, Math.round(bytes() / (throttled ? (double) throttle : BYTES_PER_SECOND)));
         boolean partial = coming.stream().anyMatch(topic -> topic.getLong("bytes") == null);
-        return " and " + (partial ? "at least " : "") + Wording.bytes((double) bytes()) + " (about " + Spans.of(seconds)
-                + " at " + (throttled ? Wording.bytes((double) throttle) : "50 MB") + "/s)";
+        return " and " + (partial ? "at least " : "") + DisplayFormat.bytes((double) bytes()) + " (about "
+                + CompactDurations.of(seconds) + " at " + (throttled ? DisplayFormat.bytes((double) throttle) : "50 MB")
+                + "/s)";
     }
 
     private List<String> texts(String field) {

@@ -2,7 +2,7 @@ package io.millrace.cli.mirror;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.cli.terminal.Wording;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.common.Clock;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
@@ -42,7 +42,7 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
     static Verification parse(JsonObject report, Set<Check> skipped) {
         return new Verification(
                 report.getInteger("partitions"),
-                Links.objects(report.getJsonArray("differences")).stream()
+                LinkClient.objects(report.getJsonArray("differences")).stream()
                         .map(found -> Difference.parse(
                                 found.getString("check"), found.getString("severity"), found.getString("message")))
                         .toList(),
@@ -60,16 +60,16 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
 
     /** Verifies a link repeatedly until nothing blocks or the timeout expires. */
     static Verification run(
-            Links links, Clock clock, String link, List<String> topics, Set<Check> skipped, Duration timeout)
+            LinkClient linkClient, Clock clock, String link, List<String> topics, Set<Check> skipped, Duration timeout)
             throws InterruptedException {
-        return retry(links, clock, link, topics, skipped, timeout, Verification::blocks);
+        return retry(linkClient, clock, link, topics, skipped, timeout, Verification::blocks);
     }
 
     /** Looks for records that only the source has in promoted topics. They will never arrive, so only an unknown result is retried. */
-    static Verification leftBehind(Links links, Clock clock, String link, List<String> topics)
+    static Verification leftBehind(LinkClient linkClient, Clock clock, String link, List<String> topics)
             throws InterruptedException {
         return retry(
-                links,
+                linkClient,
                 clock,
                 link,
                 topics,
@@ -79,7 +79,7 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
     }
 
     private static Verification retry(
-            Links links,
+            LinkClient linkClient,
             Clock clock,
             String link,
             List<String> topics,
@@ -89,7 +89,7 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
             throws InterruptedException {
         long deadlineMs = clock.monotonicMs() + timeout.toMillis();
         while (true) {
-            Verification result = parse(links.verify(link, scope(topics, skipped)), skipped);
+            Verification result = parse(linkClient.verify(link, scope(topics, skipped)), skipped);
             if (!again.test(result) || clock.monotonicMs() >= deadlineMs) {
                 return result;
             }
@@ -117,10 +117,10 @@ record Verification(int partitions, List<Difference> differences, int omitted, S
 
     /** What passed, for a verification that does not block. */
     String summary() {
-        return "Verified " + Wording.count(partitions, "partition")
+        return "Verified " + DisplayFormat.count(partitions, "partition")
                 + (differences.isEmpty()
                         ? ": no differences."
-                        : ", with " + Wording.count(differences.size() + omitted, "warning") + ".")
+                        : ", with " + DisplayFormat.count(differences.size() + omitted, "warning") + ".")
                 + (skipped.isEmpty()
                         ? ""
                         : " Not checked: " + skipped.stream().map(Check::label).collect(Collectors.joining(", "))

@@ -24,7 +24,7 @@ final class QuotaDeleteCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private QuotaOwner owner = new QuotaOwner();
+    private QuotaEntityOptions owner = new QuotaEntityOptions();
 
     QuotaDeleteCommand(Console console) {
         this.console = console;
@@ -39,7 +39,7 @@ final class QuotaDeleteCommand implements Callable<Integer> {
                     .get()
                     .getOrDefault(entity, Map.of());
             if (quotas.isEmpty()) {
-                throw CommandFailure.failed("No quotas found for " + QuotaOwner.describe(entity)
+                throw CommandFailure.failed("No quotas found for " + QuotaEntityOptions.describe(entity)
                         + ". Run 'millrace quota list' to list all quotas.");
             }
             List<ClientQuotaAlteration.Op> changes = quotas.keySet().stream()
@@ -49,7 +49,7 @@ final class QuotaDeleteCommand implements Callable<Integer> {
                     .all()
                     .get();
         }
-        console.note("Deleted the quotas of " + QuotaOwner.describe(entity) + ".");
+        console.note("Deleted the quotas of " + QuotaEntityOptions.describe(entity) + ".");
         return ExitCode.OK;
     }
 }

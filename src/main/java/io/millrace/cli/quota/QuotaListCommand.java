@@ -34,7 +34,7 @@ final class QuotaListCommand implements Callable<Integer> {
             Map<ClientQuotaEntity, Map<String, Double>> all = admin.describeClientQuotas(ClientQuotaFilter.all())
                     .entities()
                     .get();
-            all.forEach((entity, quotas) -> byOwner.put(QuotaOwner.describe(entity), new TreeMap<>(quotas)));
+            all.forEach((entity, quotas) -> byOwner.put(QuotaEntityOptions.describe(entity), new TreeMap<>(quotas)));
         }
         Table table = new Table("entity", "quota", "value");
         byOwner.forEach((owner, quotas) -> quotas.forEach((name, rate) -> table.row(owner, name, plain(rate))));

@@ -4,7 +4,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.text.Blanks;
+import io.millrace.common.text.Whitespace;
 import io.millrace.config.Quantity;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ final class QuotaSetCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private QuotaOwner owner = new QuotaOwner();
+    private QuotaEntityOptions owner = new QuotaEntityOptions();
 
     @Parameters(arity = "1..*", paramLabel = "QUOTA=RATE", description = "Quota name and its limit.")
     private List<String> limits = new ArrayList<>();
@@ -49,7 +49,7 @@ final class QuotaSetCommand implements Callable<Integer> {
         ClientQuotaEntity entity = owner.entity();
         entity.entries().values().stream()
                 .filter(Objects::nonNull) // The default has no name.
-                .flatMap(name -> Blanks.complaint(name).stream())
+                .flatMap(name -> Whitespace.complaint(name).stream())
                 .findFirst()
                 .ifPresent(why -> {
                     throw CommandFailure.usage(why);
@@ -61,7 +61,7 @@ final class QuotaSetCommand implements Callable<Integer> {
                     .all()
                     .get();
         }
-        console.note("Updated the quotas of " + QuotaOwner.describe(entity) + ": " + String.join(", ", limits));
+        console.note("Updated the quotas of " + QuotaEntityOptions.describe(entity) + ": " + String.join(", ", limits));
         return ExitCode.OK;
     }
 

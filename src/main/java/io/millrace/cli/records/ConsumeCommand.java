@@ -214,7 +214,7 @@ public final class ConsumeCommand implements Callable<Integer> {
 
     private void read(KafkaConsumer<byte[], byte[]> consumer, ReadPlan plan, RecordPrinter printer) throws IOException {
         long remaining = maxMessages.orElse(Long.MAX_VALUE);
-        SilenceLimit silence = new SilenceLimit(clock, client.timeoutMs());
+        EmptyPollTimeout silence = new EmptyPollTimeout(clock, client.timeoutMs());
         while (remaining > 0 && (follow || !plan.isDone(consumer))) {
             var records = consumer.poll(Duration.ofMillis(200));
             for (var record : records) {

@@ -2,8 +2,8 @@ package io.millrace.cli.records;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         }
         if (faults > 0) {
             throw CommandFailure.failed(
-                    "Found " + Wording.count(faults, "error") + ". See the lines marked CORRUPT above.");
+                    "Found " + DisplayFormat.count(faults, "error") + ". See the lines marked CORRUPT above.");
         }
         return ExitCode.OK;
     }
@@ -76,7 +76,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         if (name.endsWith("checkpoint") || name.endsWith(".metadata") || name.endsWith(".properties")) {
             Files.readAllLines(file).forEach(line -> console.line("  " + line));
         } else {
-            console.line("  (unrecognized file type; " + Wording.count(Files.size(file), "byte") + ")");
+            console.line("  (unrecognized file type; " + DisplayFormat.count(Files.size(file), "byte") + ")");
         }
         return 0;
     }

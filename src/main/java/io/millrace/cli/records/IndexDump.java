@@ -2,7 +2,7 @@ package io.millrace.cli.records;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.cli.terminal.Wording;
+import io.millrace.cli.terminal.DisplayFormat;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -43,7 +43,8 @@ final class IndexDump {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             if (kind.equals("snapshot") && left >= SNAPSHOT_HEADER_BYTES) {
                 ByteBuffer header = ByteBuffer.wrap(in.readNBytes(SNAPSHOT_HEADER_BYTES));
-                console.line("  version " + header.getShort(0) + ", " + Wording.count(header.getInt(6), "producer"));
+                console.line(
+                        "  version " + header.getShort(0) + ", " + DisplayFormat.count(header.getInt(6), "producer"));
                 left -= SNAPSHOT_HEADER_BYTES;
             }
             for (; left >= entryBytes; left -= entryBytes) {

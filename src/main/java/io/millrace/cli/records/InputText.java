@@ -2,8 +2,8 @@ package io.millrace.cli.records;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.common.text.TextInput;
-import io.millrace.common.text.TextStream;
+import io.millrace.common.text.TranscodingInputStream;
+import io.millrace.common.text.Utf8Transcoder;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -32,7 +32,9 @@ final class InputText {
         if (raw && encoding.isPresent()) {
             throw CommandFailure.usage("--encoding and --raw cannot be used together.");
         }
-        InputStream source = raw ? input : new TextInput(input, TextStream.ofBytes(encoding.map(InputText::charset)));
+        InputStream source = raw
+                ? input
+                : new TranscodingInputStream(input, Utf8Transcoder.ofBytes(encoding.map(InputText::charset)));
         return new ByteLines(source, maxLineBytes, !raw);
     }
 

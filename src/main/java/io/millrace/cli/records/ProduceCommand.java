@@ -5,10 +5,10 @@ import io.millrace.cli.client.ProducerOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.text.UnreadableTextException;
-import io.millrace.logging.ProducerRefusals;
+import io.millrace.logging.ProducerErrorCapture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -131,16 +131,16 @@ public final class ProduceCommand implements Callable<Integer> {
         List<Header> recordHeaders =
                 headers.stream().map(ProduceCommand::header).toList();
         client.requireReachable();
-        try (ProducerRefusals refusals = ProducerRefusals.listen()) {
-            Delivery delivery = new Delivery(refusals);
-            send(recordHeaders, delivery);
-            delivery.requireNoFailure();
-            console.say("Produced " + Wording.count(delivery.written(), "record") + " to " + topic + ".");
+        try (ProducerErrorCapture refusals = ProducerErrorCapture.listen()) {
+            SendTracker sendTracker = new SendTracker(refusals);
+            send(recordHeaders, sendTracker);
+            sendTracker.requireNoFailure();
+            console.say("Produced " + DisplayFormat.count(sendTracker.written(), "record") + " to " + topic + ".");
         }
         return ExitCode.OK;
     }
 
-    private void send(List<Header> recordHeaders, Delivery delivery) throws IOException {
+    private void send(List<Header> recordHeaders, SendTracker sendTracker) throws IOException {
         try (InputStream input = input();
                 var producer =
                         new KafkaProducer<>(properties(), new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -153,7 +153,7 @@ public final class ProduceCommand implements Callable<Integer> {
             for (String value : values) {
                 String where = "Value " + ++number;
                 LineFormat.KeyValue parsed = format.parse(value.getBytes(StandardCharsets.UTF_8), where);
-                send(producer, encoding.encode(parsed, where), recordHeaders, delivery);
+                send(producer, encoding.encode(parsed, where), recordHeaders, sendTracker);
             }
             ByteLines lines = inputText.lines(input, MAX_RECORD_BYTES);
             long emptyLine = 0; // First empty line since the last record; files often end in some.
@@ -165,7 +165,7 @@ public final class ProduceCommand implements Callable<Integer> {
                 requireNoneEmpty(emptyLine);
                 inputText.look(line.get(), lines.lineNumber(), console);
                 String where = "Line " + lines.lineNumber();
-                send(producer, encoding.encode(format.parse(line.get(), where), where), recordHeaders, delivery);
+                send(producer, encoding.encode(format.parse(line.get(), where), where), recordHeaders, sendTracker);
             }
             producer.flush();
         } catch (UnreadableTextException unreadable) {
@@ -192,11 +192,11 @@ public final class ProduceCommand implements Callable<Integer> {
             Producer<byte[], byte[]> producer,
             LineFormat.KeyValue line,
             List<Header> recordHeaders,
-            Delivery delivery) {
+            SendTracker sendTracker) {
         var record = new ProducerRecord<>(
                 topic, partition.orElse(null), timestampMs.orElse(null), line.key(), line.value(), recordHeaders);
-        producer.send(record, delivery.next());
-        delivery.requireNoFailure();
+        producer.send(record, sendTracker.next());
+        sendTracker.requireNoFailure();
     }
 
     private void requireOneSource() {

@@ -1,7 +1,7 @@
 package io.millrace.cli.records;
 
-import io.millrace.cli.client.NodeHttp;
-import io.millrace.cli.client.NodeHttp.Answer;
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.client.BrokerHttpClient.Answer;
 import io.millrace.common.Outcome;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.SchemaReference;
@@ -21,9 +21,9 @@ import java.util.Optional;
 final class SchemaClient {
     private static final int NOT_FOUND = 404;
 
-    private final NodeHttp registry;
+    private final BrokerHttpClient registry;
 
-    SchemaClient(NodeHttp registry) {
+    SchemaClient(BrokerHttpClient registry) {
         this.registry = registry;
     }
 
@@ -43,14 +43,14 @@ final class SchemaClient {
 
     /** Returns the latest schema of a subject, or empty if the subject does not exist. */
     Optional<Latest> latest(String subject) {
-        return ask("/subjects/" + NodeHttp.escaped(subject) + "/versions/latest")
+        return ask("/subjects/" + BrokerHttpClient.escaped(subject) + "/versions/latest")
                 .map(found -> new Latest(found.getInteger("id"), parsed(found)));
     }
 
     private Outcome<ParsedSchema> parsed(JsonObject schema) {
         return SchemaFormats.parseRegistered(
                 text(schema),
-                reference -> ask("/subjects/" + NodeHttp.escaped(reference.subject()) + "/versions/"
+                reference -> ask("/subjects/" + BrokerHttpClient.escaped(reference.subject()) + "/versions/"
                                 + reference.version() + "?deleted=true")
                         .map(SchemaClient::text));
     }

@@ -4,7 +4,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.record.Compression;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.CorruptRecordException;
-import io.millrace.record.OldRecordReader;
+import io.millrace.record.LegacyRecordReader;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordHeader;
 import io.millrace.record.RecordReader;
@@ -90,12 +90,12 @@ final class SegmentDump {
 
     /** Returns the size of the batch, or 0 if nothing after this point is readable. */
     private int printBatch(DataInputStream in, long position, long remaining) throws IOException {
-        in.mark(OldRecordReader.PREFIX_BYTES);
-        byte[] prefix = in.readNBytes(OldRecordReader.PREFIX_BYTES);
+        in.mark(LegacyRecordReader.PREFIX_BYTES);
+        byte[] prefix = in.readNBytes(LegacyRecordReader.PREFIX_BYTES);
         in.reset();
-        Optional<Integer> oldBytes = prefix.length < OldRecordReader.PREFIX_BYTES
+        Optional<Integer> oldBytes = prefix.length < LegacyRecordReader.PREFIX_BYTES
                 ? Optional.empty()
-                : OldRecordReader.sizeOf(ByteBuffer.wrap(prefix), 0, remaining);
+                : LegacyRecordReader.sizeOf(ByteBuffer.wrap(prefix), 0, remaining);
         if (oldBytes.isPresent()) {
             return printOld(in.readNBytes(oldBytes.get()), position);
         }
@@ -128,7 +128,7 @@ final class SegmentDump {
         List<String> lines = new ArrayList<>();
         long first = -1;
         long last = -1;
-        try (OldRecordReader records = OldRecordReader.open(ByteBuffer.wrap(entry))) {
+        try (LegacyRecordReader records = LegacyRecordReader.open(ByteBuffer.wrap(entry))) {
             while (records.next()) {
                 first = lines.isEmpty() ? records.offset() : first;
                 last = records.offset();

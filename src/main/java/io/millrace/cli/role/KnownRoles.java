@@ -1,7 +1,7 @@
 package io.millrace.cli.role;
 
-import io.millrace.cli.acl.AclRules;
-import io.millrace.security.access.AccessRule;
+import io.millrace.cli.acl.AclConversions;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.RoleMember;
 import io.millrace.security.access.Roles;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ record KnownRoles(SortedMap<String, Role> byName) {
      * @param members the members, sorted
      * @param rules the ACLs that apply to its members
      */
-    record Role(List<String> members, List<AccessRule> rules) {
+    record Role(List<String> members, List<AclEntry> rules) {
         private static Role none() {
             return new Role(new ArrayList<>(), new ArrayList<>());
         }
@@ -33,7 +33,7 @@ record KnownRoles(SortedMap<String, Role> byName) {
     static KnownRoles ask(Admin admin) throws InterruptedException, ExecutionException {
         SortedMap<String, Role> roles = new TreeMap<>();
         admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
-                .map(AclRules::of)
+                .map(AclConversions::of)
                 .sorted((one, other) -> one.principal().compareTo(other.principal()))
                 .forEach(rule -> {
                     RoleMember.of(rule)

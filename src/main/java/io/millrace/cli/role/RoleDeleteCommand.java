@@ -5,9 +5,9 @@ import io.millrace.cli.role.KnownRoles.Role;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Roles;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,10 +69,10 @@ final class RoleDeleteCommand implements Callable<Integer> {
     private static List<String> plan(String name, Role role) {
         List<String> plan = new ArrayList<>();
         plan.add("Role " + name + " will be revoked from "
-                + Wording.count(role.members().size(), "member")
-                + (role.members().isEmpty() ? "" : " (" + Wording.names(role.members()) + ")")
-                + " and deleted with its " + Wording.count(role.rules().size(), "ACL") + ":");
-        role.rules().stream().map(AccessRule::toString).sorted().forEach(rule -> plan.add("  " + rule));
+                + DisplayFormat.count(role.members().size(), "member")
+                + (role.members().isEmpty() ? "" : " (" + DisplayFormat.names(role.members()) + ")")
+                + " and deleted with its " + DisplayFormat.count(role.rules().size(), "ACL") + ":");
+        role.rules().stream().map(AclEntry::toString).sorted().forEach(rule -> plan.add("  " + rule));
         return plan;
     }
 

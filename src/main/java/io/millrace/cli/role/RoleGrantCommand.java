@@ -1,6 +1,6 @@
 package io.millrace.cli.role;
 
-import io.millrace.cli.acl.AclRules;
+import io.millrace.cli.acl.AclConversions;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
@@ -27,7 +27,7 @@ final class RoleGrantCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private RoleSubject subject = new RoleSubject();
+    private RoleArguments subject = new RoleArguments();
 
     RoleGrantCommand(Console console) {
         this.console = console;
@@ -38,7 +38,7 @@ final class RoleGrantCommand implements Callable<Integer> {
         List<RoleMember> members = subject.gaining();
         try (Admin admin = client.admin()) {
             admin.createAcls(members.stream()
-                            .map(member -> AclRules.of(member.asRule()))
+                            .map(member -> AclConversions.of(member.asRule()))
                             .toList())
                     .all()
                     .get();

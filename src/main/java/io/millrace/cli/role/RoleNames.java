@@ -1,6 +1,6 @@
 package io.millrace.cli.role;
 
-import io.millrace.security.access.PrincipalWords;
+import io.millrace.security.access.PrincipalParser;
 import io.millrace.security.access.Roles;
 
 /** Parses role names from the command line. Stateless. */
@@ -9,7 +9,7 @@ final class RoleNames {
 
     /** Also accepts the form used in ACLs, such as {@code role:analyst}. */
     static String read(String typed) {
-        String principal = PrincipalWords.read(typed);
+        String principal = PrincipalParser.read(typed);
         return Roles.isRole(principal) ? principal.substring(Roles.principal("").length()) : typed;
     }
 }

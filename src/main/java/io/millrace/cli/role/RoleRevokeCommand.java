@@ -1,6 +1,6 @@
 package io.millrace.cli.role;
 
-import io.millrace.cli.acl.AclRules;
+import io.millrace.cli.acl.AclConversions;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
@@ -27,7 +27,7 @@ final class RoleRevokeCommand implements Callable<Integer> {
     private ClientOptions client = new ClientOptions();
 
     @Mixin
-    private RoleSubject subject = new RoleSubject();
+    private RoleArguments subject = new RoleArguments();
 
     RoleRevokeCommand(Console console) {
         this.console = console;
@@ -38,15 +38,15 @@ final class RoleRevokeCommand implements Callable<Integer> {
         List<RoleMember> members = subject.losing();
         try (Admin admin = client.admin()) {
             Set<AclBinding> removed = new HashSet<>(admin.deleteAcls(members.stream()
-                            .map(member -> AclRules.of(member.asRule()).toFilter())
+                            .map(member -> AclConversions.of(member.asRule()).toFilter())
                             .toList())
                     .all()
                     .get());
             members.stream()
-                    .filter(member -> removed.contains(AclRules.of(member.asRule())))
+                    .filter(member -> removed.contains(AclConversions.of(member.asRule())))
                     .forEach(member -> console.note("Revoked: " + member + "."));
             List<String> without = members.stream()
-                    .filter(member -> !removed.contains(AclRules.of(member.asRule())))
+                    .filter(member -> !removed.contains(AclConversions.of(member.asRule())))
                     .map(RoleMember::member)
                     .toList();
             if (!without.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.millrace.cli.schema;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -16,10 +16,10 @@ final class Registry {
     private NodeOptions http = new NodeOptions();
 
     static String path(String subject) {
-        return "/subjects/" + NodeHttp.escaped(subject);
+        return "/subjects/" + BrokerHttpClient.escaped(subject);
     }
 
-    NodeHttp node() {
+    BrokerHttpClient node() {
         return http.node();
     }
 
@@ -31,7 +31,7 @@ final class Registry {
      * Returns the versions of a subject, optionally including soft-deleted ones. Empty if the subject does not exist.
      */
     List<Integer> versions(String subject, boolean withDeleted) throws InterruptedException {
-        NodeHttp.Answer answer = node().send("GET", path(subject) + "/versions?deleted=" + withDeleted, "");
+        BrokerHttpClient.Answer answer = node().send("GET", path(subject) + "/versions?deleted=" + withDeleted, "");
         return answer.errorCode() == SUBJECT_NOT_FOUND
                 ? List.of()
                 : ((JsonArray) node().expect(answer))

@@ -1,6 +1,6 @@
 package io.millrace.cli.schema;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.vertx.core.json.JsonArray;
@@ -33,11 +33,11 @@ final class SchemaCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        NodeHttp node = registry.node();
+        BrokerHttpClient node = registry.node();
         String path =
                 "/compatibility" + Registry.path(schema.subject()) + "/versions" + schema.query() + "&verbose=true";
         JsonObject checked = (JsonObject) node.expect(node.send("POST", path, schema.body(console)));
-        String level = node.ask("/config/" + NodeHttp.escaped(schema.subject()) + "?defaultToGlobal=true")
+        String level = node.ask("/config/" + BrokerHttpClient.escaped(schema.subject()) + "?defaultToGlobal=true")
                 .getString("compatibilityLevel");
         if (checked.getBoolean("is_compatible")) {
             console.say("The schema is compatible with " + schema.subject() + " (compatibility level " + level + ").");

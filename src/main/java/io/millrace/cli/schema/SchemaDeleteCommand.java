@@ -1,11 +1,11 @@
 package io.millrace.cli.schema;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,12 +74,12 @@ final class SchemaDeleteCommand implements Callable<Integer> {
         if (permanent) {
             delete(path + "?permanent=true");
         }
-        console.say("Deleted " + Wording.count(concerned.size(), "version") + " of " + subject + ".");
+        console.say("Deleted " + DisplayFormat.count(concerned.size(), "version") + " of " + subject + ".");
         return ExitCode.OK;
     }
 
     private void delete(String path) throws InterruptedException {
-        NodeHttp node = registry.node();
+        BrokerHttpClient node = registry.node();
         node.expect(node.send("DELETE", path, ""));
     }
 
@@ -89,7 +89,8 @@ final class SchemaDeleteCommand implements Callable<Integer> {
                 permanent
                         ? "These versions will be permanently deleted. Records that use them can no longer be deserialized:"
                         : "These versions will be soft-deleted. Records that use them can still be deserialized:");
-        plan.add("  " + subject + ": " + Wording.count(versions.size(), "version") + " (" + shown(versions) + ")");
+        plan.add(
+                "  " + subject + ": " + DisplayFormat.count(versions.size(), "version") + " (" + shown(versions) + ")");
         return plan;
     }
 

@@ -2,9 +2,9 @@ package io.millrace.cli.schema;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.common.Quoted;
-import io.millrace.common.text.TextStream;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.text.UnreadableTextException;
+import io.millrace.common.text.Utf8Transcoder;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedInputStream;
@@ -101,7 +101,7 @@ final class SchemaFile {
             throw CommandFailure.usage("File " + file + " does not exist.", missing);
         }
         try {
-            TextStream stream = TextStream.ofText(Optional.empty());
+            Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
             ByteArrayOutputStream utf8 = new ByteArrayOutputStream();
             utf8.write(stream.next(bytes));
             utf8.write(stream.end());
@@ -113,7 +113,7 @@ final class SchemaFile {
             return text;
         } catch (UnreadableTextException unreadable) {
             throw CommandFailure.usage(
-                    "Cannot read " + file + ": " + Quoted.ended(unreadable.getMessage()), unreadable);
+                    "Cannot read " + file + ": " + EmbeddedMessage.ended(unreadable.getMessage()), unreadable);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.millrace.cli.schema;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
@@ -33,8 +33,8 @@ final class SchemaListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject found = registry.ask(
-                "/admin/subjects?page_size=" + MOST + "&deleted=" + deleted + "&search=" + NodeHttp.escaped(search));
+        JsonObject found = registry.ask("/admin/subjects?page_size=" + MOST + "&deleted=" + deleted + "&search="
+                + BrokerHttpClient.escaped(search));
         Table table = new Table("subject", "versions", "latest", "id", "type", "compatibility", "");
         for (Object each : found.getJsonArray("subjects")) {
             JsonObject subject = (JsonObject) each;

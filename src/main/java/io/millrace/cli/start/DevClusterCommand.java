@@ -3,11 +3,11 @@ package io.millrace.cli.start;
 import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.Clock;
-import io.millrace.common.Quoted;
-import io.millrace.security.keys.AuthorityFile;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.security.keys.ClusterCaFile;
 import io.millrace.security.keys.PrivateFiles;
 import java.io.BufferedReader;
 import java.io.File;
@@ -101,7 +101,7 @@ public final class DevClusterCommand implements Callable<Integer> {
         if (!Files.exists(authority())) {
             PrivateFiles.write(
                     authority(),
-                    AuthorityFile.create(Instant.ofEpochMilli(clock.nowMs())).secretPem());
+                    ClusterCaFile.create(Instant.ofEpochMilli(clock.nowMs())).secretPem());
         }
         CountDownLatch ready = new CountDownLatch(nodes);
         List<Process> processes = new ArrayList<>();
@@ -127,7 +127,7 @@ public final class DevClusterCommand implements Callable<Integer> {
                 .mapToObj(index -> "127.0.0.1:" + (port + index))
                 .collect(Collectors.joining(","));
         if (processes.stream().allMatch(Process::isAlive)) {
-            console.say("Millrace cluster of " + Wording.count(nodes, "node") + " ready: " + bootstrap);
+            console.say("Millrace cluster of " + DisplayFormat.count(nodes, "node") + " ready: " + bootstrap);
         }
         for (Process process : processes) {
             process.waitFor();
@@ -184,7 +184,8 @@ public final class DevClusterCommand implements Callable<Integer> {
                 }
             }
         } catch (IOException closed) {
-            console.note("node " + node + "| (output closed: " + Quoted.inside(ClientErrors.reason(closed)) + ")");
+            console.note(
+                    "node " + node + "| (output closed: " + EmbeddedMessage.inside(ClientErrors.reason(closed)) + ")");
         }
         if (!counted) {
             incomplete = true;

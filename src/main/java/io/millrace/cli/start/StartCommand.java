@@ -93,17 +93,17 @@ public final class StartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Thread.setDefaultUncaughtExceptionHandler(StartCommand::onUncaught);
-        leash.ifPresent(directory -> Leash.attach(System.in, directory));
+        leash.ifPresent(directory -> ParentProcessWatcher.attach(System.in, directory));
         StartRequest request = request();
         long beganMs = ManagementFactory.getRuntimeMXBean().getStartTime();
         if (stopWhenReady) {
             try (RunningNode node = starter.start(request)) {
-                console.say(NodeKeeper.readyLine(node, clock.nowMs() - beganMs));
-                NodeKeeper.tellLogin(node, console);
+                console.say(BrokerSupervisor.readyLine(node, clock.nowMs() - beganMs));
+                BrokerSupervisor.tellLogin(node, console);
             }
             return ExitCode.OK;
         }
-        NodeKeeper keeper = new NodeKeeper(console, () -> starter.start(request), clock);
+        BrokerSupervisor keeper = new BrokerSupervisor(console, () -> starter.start(request), clock);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> end(keeper), "shutdown"));
         try {
             return keeper.run(beganMs); // Normally the shutdown hook exits the process.
@@ -147,7 +147,7 @@ public final class StartCommand implements Callable<Integer> {
         }
     }
 
-    private static void end(NodeKeeper keeper) {
+    private static void end(BrokerSupervisor keeper) {
         Optional<Integer> exitCode = Optional.of(ExitCode.FAILED);
         try {
             exitCode = keeper.end();

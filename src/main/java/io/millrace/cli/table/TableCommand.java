@@ -1,6 +1,6 @@
 package io.millrace.cli.table;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -29,7 +29,7 @@ public final class TableCommand implements Runnable {
     }
 
     static String path(String table) {
-        return "/admin/tables/" + NodeHttp.escaped(table);
+        return "/admin/tables/" + BrokerHttpClient.escaped(table);
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.millrace.cli.table;
 
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -34,14 +34,14 @@ final class TableDescribeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         JsonObject table = options.node().ask(TableCommand.path(name));
-        console.say(name + ": " + Wording.count(table.getLong("rows"), "row") + " in "
-                + Wording.count(table.getLong("files"), "file") + " of "
-                + Wording.bytes(table.getLong("bytes")) + behind(table));
+        console.say(name + ": " + DisplayFormat.count(table.getLong("rows"), "row") + " in "
+                + DisplayFormat.count(table.getLong("files"), "file") + " of "
+                + DisplayFormat.bytes(table.getLong("bytes")) + behind(table));
         if (!table.getString("trouble").isEmpty()) {
             console.say("The table is stalled: " + table.getString("trouble"));
         }
         if (table.getLong("lost_records") > 0) {
-            console.say("The table is missing " + Wording.count(table.getLong("lost_records"), "record")
+            console.say("The table is missing " + DisplayFormat.count(table.getLong("lost_records"), "record")
                     + " that the topic deleted before translation.");
         }
         Table columns = new Table("column", "type", "source");
@@ -71,7 +71,7 @@ final class TableDescribeCommand implements Callable<Integer> {
         boolean known = table.getBoolean("lag_known", table.getString("trouble").isEmpty());
         return records == 0 && !known
                 ? "."
-                : (known ? "; " : "; at least ") + Wording.count(records, "record") + " behind the topic.";
+                : (known ? "; " : "; at least ") + DisplayFormat.count(records, "record") + " behind the topic.";
     }
 
     private void rejected(JsonObject table) {
@@ -79,10 +79,10 @@ final class TableDescribeCommand implements Callable<Integer> {
             return;
         }
         boolean isLatest = table.getString("mode").equals("latest"); // Newer records may exist for the same keys.
-        console.say(
-                Wording.count(table.getLong("rejected"), "record") + " could not be translated. See the table rejected."
-                        + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
-                        + (isLatest ? "to rebuild the table." : "to translate them again."));
+        console.say(DisplayFormat.count(table.getLong("rejected"), "record")
+                + " could not be translated. See the table rejected."
+                + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
+                + (isLatest ? "to rebuild the table." : "to translate them again."));
         if (table.getBoolean("reasons_hidden", false)) {
             console.say("The reasons are hidden because they quote records and schemas. You need READ permission on"
                     + " the topic and DESCRIBE permission on its subjects.");

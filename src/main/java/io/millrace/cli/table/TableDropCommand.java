@@ -1,11 +1,11 @@
 package io.millrace.cli.table;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,10 +38,10 @@ final class TableDropCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
-        NodeHttp node = options.node();
+        BrokerHttpClient node = options.node();
         JsonObject plan = node.delete(TableCommand.path(name) + "?dry_run=true");
         List<String> lines = new ArrayList<>(List.of("Table " + name + " with "
-                + Wording.count(plan.getLong("rows"), "row") + " will be permanently deleted."));
+                + DisplayFormat.count(plan.getLong("rows"), "row") + " will be permanently deleted."));
         if (plan.getBoolean("begins_again")) {
             lines.add("The topic still has table.enable=true, so a new table will be built from its current records.");
         }

@@ -3,9 +3,9 @@ package io.millrace.cli.table;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,7 +34,7 @@ final class TableListCommand implements Callable<Integer> {
         found.forEach(one -> table.row(
                 one.getString("name"),
                 one.getLong("rows"),
-                Wording.bytes(one.getLong("bytes")),
+                DisplayFormat.bytes(one.getLong("bytes")),
                 one.getLong("files"),
                 one.getLong("rejected"),
                 recordsBehind(one)));

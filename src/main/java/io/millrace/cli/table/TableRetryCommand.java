@@ -2,8 +2,8 @@ package io.millrace.cli.table;
 
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,8 +38,8 @@ final class TableRetryCommand implements Callable<Integer> {
                     + "' to check progress.");
         } else {
             long left = done.getLong("rejected");
-            console.say("Added " + Wording.count(before - left, "record") + " to the table; "
-                    + Wording.count(left, "record") + " still rejected.");
+            console.say("Added " + DisplayFormat.count(before - left, "record") + " to the table; "
+                    + DisplayFormat.count(left, "record") + " still rejected.");
         }
         return ExitCode.OK;
     }

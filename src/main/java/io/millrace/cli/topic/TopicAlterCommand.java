@@ -5,8 +5,8 @@ import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.config.Quantity;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ final class TopicAlterCommand implements Callable<Integer> {
             if (partitions.isPresent()) {
                 NewPartitions total = NewPartitions.increaseTo(partitions.get());
                 topics.admin().createPartitions(Map.of(name, total)).all().get();
-                console.say("Topic " + name + " now has " + Wording.count(partitions.get(), "partition") + ".");
+                console.say("Topic " + name + " now has " + DisplayFormat.count(partitions.get(), "partition") + ".");
             }
         }
         return ExitCode.OK;
@@ -101,7 +101,7 @@ final class TopicAlterCommand implements Callable<Integer> {
                 .incrementalAlterConfigs(Map.of(Topics.resource(name), operations))
                 .all()
                 .get();
-        console.say("Updated " + Wording.count(operations.size(), "config") + " of topic " + name + ".");
+        console.say("Updated " + DisplayFormat.count(operations.size(), "config") + " of topic " + name + ".");
     }
 
     private List<String> losses(Config current) {

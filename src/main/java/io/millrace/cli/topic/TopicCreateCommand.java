@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.config.Quantity;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +74,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     private void report(String name, CreateTopicsResult result) throws InterruptedException, ExecutionException {
         try {
             int count = result.numPartitions(name).get();
-            console.say("Created topic " + name + " with " + Wording.count(count, "partition") + ".");
+            console.say("Created topic " + name + " with " + DisplayFormat.count(count, "partition") + ".");
             if (names.indexOf(name) > 0 && name.matches("\\d+")) {
                 console.note("If you meant " + name + " as the partition count, use --partitions " + name
                         + ". Run 'millrace topic delete " + name + "' to delete this topic.");

@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +55,7 @@ final class TopicDeleteCommand implements Callable<Integer> {
             topics.admin().deleteTopics(described.keySet()).all().get();
             described.keySet().forEach(name -> console.say("Deleted topic " + name + "."));
             if (!stored.isEmpty()) {
-                console.say("The remote data of " + Wording.names(stored)
+                console.say("The remote data of " + DisplayFormat.names(stored)
                         + " is retained for remote.deleted.topics.ms. Run 'millrace topic restore' to see how long it"
                         + " can be restored.");
             }
@@ -81,15 +81,15 @@ final class TopicDeleteCommand implements Callable<Integer> {
                 stored.isEmpty()
                         ? "These topics and all their records will be permanently deleted:"
                         : "These topics and all their records will be deleted. Only the remote data of "
-                                + Wording.names(stored) + " may be restorable:");
+                                + DisplayFormat.names(stored) + " may be restorable:");
         for (TopicDescription topic : topics) {
             plan.add(String.format(
                     Locale.ROOT,
                     "  %s: %s, %s",
                     topic.name(),
-                    Wording.count(topic.partitions().size(), "partition"),
+                    DisplayFormat.count(topic.partitions().size(), "partition"),
                     recordCounts.containsKey(topic.name())
-                            ? Wording.count(recordCounts.get(topic.name()), "record")
+                            ? DisplayFormat.count(recordCounts.get(topic.name()), "record")
                             : "an unknown number of records"));
         }
         return plan;

@@ -3,9 +3,9 @@ package io.millrace.cli.topic;
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.client.Topics;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -60,7 +60,8 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
     private void heading(TopicDescription topic, Config config) {
         int count = topic.partitions().size();
-        console.line("Topic " + topic.name() + ", ID " + topic.topicId() + ", " + Wording.count(count, "partition"));
+        console.line(
+                "Topic " + topic.name() + ", ID " + topic.topicId() + ", " + DisplayFormat.count(count, "partition"));
         config.entries().stream()
                 .filter(entry -> allConfigs || entry.source() == ConfigSource.DYNAMIC_TOPIC_CONFIG)
                 .map(TopicDescribeCommand::setting)

@@ -1,12 +1,12 @@
 package io.millrace.cli.topic;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -64,11 +64,11 @@ final class TopicRestoreCommand implements Callable<Integer> {
         }
         List<String> query = Stream.of(
                         allowMissing ? Stream.of("allow_missing=true") : Stream.<String>empty(),
-                        id.stream().map(text -> "id=" + NodeHttp.escaped(text)),
-                        newName.stream().map(text -> "as=" + NodeHttp.escaped(text)))
+                        id.stream().map(text -> "id=" + BrokerHttpClient.escaped(text)),
+                        newName.stream().map(text -> "as=" + BrokerHttpClient.escaped(text)))
                 .flatMap(parameter -> parameter)
                 .toList();
-        String path = DELETED + "/" + NodeHttp.escaped(topic.get()) + "/restore"
+        String path = DELETED + "/" + BrokerHttpClient.escaped(topic.get()) + "/restore"
                 + (query.isEmpty() ? "" : "?" + String.join("&", query));
         JsonObject restored = node.node().post(path, new JsonObject());
         JsonArray missing = restored.getJsonArray("missing", new JsonArray());
@@ -78,8 +78,8 @@ final class TopicRestoreCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         console.say("Restored topic " + restored.getString("topic") + " with "
-                + Wording.count(restored.getInteger("partitions"), "partition") + " and "
-                + Wording.count(restored.getLong("records"), "record") + " from remote storage.");
+                + DisplayFormat.count(restored.getInteger("partitions"), "partition") + " and "
+                + DisplayFormat.count(restored.getLong("records"), "record") + " from remote storage.");
         return ExitCode.OK;
     }
 

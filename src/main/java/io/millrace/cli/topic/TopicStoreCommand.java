@@ -1,11 +1,11 @@
 package io.millrace.cli.topic;
 
-import io.millrace.cli.client.NodeHttp;
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.NodeOptions;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
-import io.millrace.cli.terminal.Wording;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -36,7 +36,7 @@ final class TopicStoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        JsonObject stored = node.node().ask("/admin/topics/" + NodeHttp.escaped(topic) + "/store");
+        JsonObject stored = node.node().ask("/admin/topics/" + BrokerHttpClient.escaped(topic) + "/store");
         if (!stored.getBoolean("enabled") && stored.getLong("store_objects") == 0) {
             console.say("Topic " + topic
                     + " is stored only on local disks. Set remote.storage.enable=true to enable tiered storage.");
@@ -49,7 +49,7 @@ final class TopicStoreCommand implements Callable<Integer> {
                         + " (remote.store.price.gb.month), and %s on its leaders' local disks.",
                 topic,
                 bytes(stored, "store_bytes"),
-                Wording.count(stored.getLong("store_objects"), "object"),
+                DisplayFormat.count(stored.getLong("store_objects"), "object"),
                 stored.getDouble("cost_per_month"),
                 bytes(stored, "disk_bytes")));
         showRequests(stored);
@@ -117,7 +117,7 @@ final class TopicStoreCommand implements Callable<Integer> {
 
     private static String bytes(JsonObject of, String field) {
         Long bytes = of.getLong(field);
-        return bytes == null ? "-" : Wording.bytes(bytes.doubleValue());
+        return bytes == null ? "-" : DisplayFormat.bytes(bytes.doubleValue());
     }
 
     private static List<JsonObject> entries(JsonObject stored, String field) {

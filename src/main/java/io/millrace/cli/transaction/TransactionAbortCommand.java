@@ -4,8 +4,8 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Confirmation;
 import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.cli.terminal.Wording;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ final class TransactionAbortCommand implements Callable<Integer> {
         List<String> plan = new ArrayList<>(List.of("These transactions will be aborted and their producers fenced:"));
         for (var described : KnownTransactions.describe(admin, ids).entrySet()) {
             plan.add("  " + described.getKey() + ": " + described.getValue().state() + ", "
-                    + Wording.count(described.getValue().topicPartitions().size(), "partition"));
+                    + DisplayFormat.count(described.getValue().topicPartitions().size(), "partition"));
         }
         Confirmation.require(console, plan, yes);
         admin.fenceProducers(ids).all().get();

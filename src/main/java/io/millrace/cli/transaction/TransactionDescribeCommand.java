@@ -1,7 +1,7 @@
 package io.millrace.cli.transaction;
 
+import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.client.ClientOptions;
-import io.millrace.cli.client.NodeHttp;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
@@ -60,7 +60,7 @@ final class TransactionDescribeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         Table table = new Table(Stream.concat(COLUMNS.stream(), http.isPresent() ? Stream.of("owner") : Stream.empty())
                 .toArray(String[]::new));
-        Optional<NodeHttp> node = http.map(client::http);
+        Optional<BrokerHttpClient> node = http.map(client::http);
         try (Admin admin = client.admin()) {
             for (var described : KnownTransactions.describe(admin, ids).entrySet()) {
                 addTo(table, described.getKey(), described.getValue(), node);
@@ -70,16 +70,16 @@ final class TransactionDescribeCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static String owner(String id, Optional<NodeHttp> node) throws InterruptedException {
+    private static String owner(String id, Optional<BrokerHttpClient> node) throws InterruptedException {
         if (node.isEmpty()) {
             return "";
         }
-        JsonObject known = node.get().ask("/admin/transactions/" + NodeHttp.escaped(id));
+        JsonObject known = node.get().ask("/admin/transactions/" + BrokerHttpClient.escaped(id));
         String client = known.getString("client_id");
         return client == null ? "unknown" : client + " (" + known.getString("client_host", "-") + ")";
     }
 
-    private void addTo(Table table, String id, TransactionDescription transaction, Optional<NodeHttp> node)
+    private void addTo(Table table, String id, TransactionDescription transaction, Optional<BrokerHttpClient> node)
             throws InterruptedException {
         String age = transaction.transactionStartTimeMs().isPresent()
                 ? Duration.ofMillis(Math.max(

@@ -2,7 +2,7 @@ package io.millrace.cli.user;
 
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
-import io.millrace.security.login.NewPassword;
+import io.millrace.security.login.PasswordGenerator;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,7 +20,7 @@ final class PasswordOption {
     /** Returns the first line of standard input or a generated password. */
     String password(Console console) throws IOException {
         if (!given) {
-            return NewPassword.make().reveal();
+            return PasswordGenerator.make().reveal();
         }
         BufferedReader input = new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
         String line = input.readLine();

@@ -2,7 +2,7 @@ package io.millrace.cli.user;
 
 import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
-import io.millrace.common.text.NearNames;
+import io.millrace.common.text.NameSuggestions;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +38,7 @@ record UserAccounts(Admin admin) implements AutoCloseable {
         TreeMap<String, UserScramCredentialsDescription> known = all();
         UserScramCredentialsDescription user = known.get(name);
         if (user == null) {
-            throw CommandFailure.failed("User " + name + " does not exist." + NearNames.hint(name, known.keySet())
+            throw CommandFailure.failed("User " + name + " does not exist." + NameSuggestions.hint(name, known.keySet())
                     + " Run 'millrace user list' to list users.");
         }
         return user;

@@ -4,7 +4,7 @@ import io.millrace.cli.client.ClientOptions;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
-import io.millrace.common.text.Blanks;
+import io.millrace.common.text.Whitespace;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +32,7 @@ final class UserCreateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, ExecutionException, IOException {
-        Blanks.complaint(name).ifPresent(why -> {
+        Whitespace.complaint(name).ifPresent(why -> {
             throw CommandFailure.usage(why);
         });
         String password = source.password(console);

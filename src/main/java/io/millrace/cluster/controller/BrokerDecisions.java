@@ -14,9 +14,9 @@ import io.millrace.cluster.MetadataChange.ClusterNamed;
 import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.controller.BrokerStart.PreviousStop;
+import io.millrace.cluster.controller.RegisterBroker.PreviousStop;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ public final class BrokerDecisions {
      * <p>A broker that starts without its disks is rejected if they may hold the only copy of a partition. After a
      * cluster restore they do not; see {@link #lostBy}.
      */
-    public Decision<Outcome<BrokerRegistration>> register(ClusterState state, BrokerStart start) {
+    public Decision<Outcome<BrokerRegistration>> register(ClusterState state, RegisterBroker start) {
         String cluster = state.image().clusterId();
         if (!cluster.isEmpty() && !start.clusterId().isEmpty() && !cluster.equals(start.clusterId())) {
             return refuse(
@@ -137,7 +137,7 @@ public final class BrokerDecisions {
     }
 
     /** Returns the partitions whose only up-to-date replica was on the disks that the broker is starting without. */
-    public static List<String> lostBy(ClusterState state, BrokerStart start) {
+    public static List<String> lostBy(ClusterState state, RegisterBroker start) {
         return start.previousStop() != PreviousStop.NONE
                 ? List.of()
                 : state.image().topicsByName().values().stream()

@@ -13,8 +13,8 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.PartitionAdmission;
 import io.millrace.cluster.controller.placement.PartitionFootprint;
 import io.millrace.cluster.controller.placement.ReplicaLoad;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
@@ -97,7 +97,7 @@ public final class Controller {
             Outcome<TopicRegistration> outcome = delete(state.image(), selector, repeated);
             reply.add(outcome);
             if (outcome instanceof Outcome.Done<TopicRegistration> done) {
-                changes.addAll(ShelfDecisions.shelve(state, done.value()));
+                changes.addAll(SoftDeleteDecisions.shelve(state, done.value()));
                 changes.add(new TopicDeleted(done.value().id(), done.value().nodes()));
             }
         }
@@ -131,7 +131,7 @@ public final class Controller {
 
     /** Restores a deleted topic from tiered storage. */
     public Decision<Outcome<TopicRegistration>> restoreTopic(ClusterState state, RestoreTopic command) {
-        Decision<Outcome<TopicRegistration>> decision = ShelfDecisions.restore(state, command);
+        Decision<Outcome<TopicRegistration>> decision = SoftDeleteDecisions.restore(state, command);
         Outcome<TopicRegistration> outcome =
                 admission(state).admit(state.image(), decision.reply(), topic -> decision.changes());
         return outcome instanceof Outcome.Done<TopicRegistration> ? decision : new Decision<>(List.of(), outcome);

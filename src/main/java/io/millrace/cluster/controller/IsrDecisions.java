@@ -6,8 +6,8 @@ import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -115,6 +115,6 @@ public final class IsrDecisions {
     }
 
     private static Decision<IsrOutcome> refuse(Reason reason, String message) {
-        return unchanged(new IsrOutcome.Refused(new Refusal(reason, message)));
+        return unchanged(new IsrOutcome.Refused(new OperationError(reason, message)));
     }
 }

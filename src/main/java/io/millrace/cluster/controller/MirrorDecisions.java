@@ -17,13 +17,13 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.PartitionAdmission;
 import io.millrace.cluster.controller.placement.ReplicaLoad;
 import io.millrace.cluster.controller.placement.ReplicaPlacement;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.config.BrokerConfig;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -49,7 +49,7 @@ public final class MirrorDecisions {
 
     private static final int PRODUCER_ID_SPACES = 1 << 22;
 
-    private final MirrorSettings settings;
+    private final MirrorConfigSync settings;
     private final HeapAccount partitionHeap;
     private final int nodeId;
 
@@ -61,10 +61,10 @@ public final class MirrorDecisions {
     public MirrorDecisions(BrokerConfig startup, HeapBudget heap) {
         this.partitionHeap = heap.account(HeapUse.PARTITIONS);
         this.nodeId = startup.nodeId();
-        this.settings = new MirrorSettings(startup);
+        this.settings = new MirrorConfigSync(startup);
     }
 
-    public MirrorSettings settings() {
+    public MirrorConfigSync settings() {
         return settings;
     }
 
@@ -122,20 +122,20 @@ public final class MirrorDecisions {
     }
 
     /** Creates the ACLs that are new at the source since the last sync, and deletes the ones that were revoked there. */
-    public static Decision<Boolean> syncAcls(ClusterState state, String name, Set<AccessRule> sourceAcls) {
+    public static Decision<Boolean> syncAcls(ClusterState state, String name, Set<AclEntry> sourceAcls) {
         MirrorLink link = state.image().mirrors().links().get(name);
         if (link == null
                 || !link.options().syncsAcls()
                 || link.options().sourceAcls().equals(sourceAcls)) {
             return new Decision<>(List.of(), false);
         }
-        Set<AccessRule> before = link.options().sourceAcls();
+        Set<AclEntry> before = link.options().sourceAcls();
         List<MetadataChange> changes = new ArrayList<>(
-                AccessDecisions.remove(state, List.of(acl -> before.contains(acl) && !sourceAcls.contains(acl)))
+                AclDecisions.remove(state, List.of(acl -> before.contains(acl) && !sourceAcls.contains(acl)))
                         .changes());
-        List<AccessRule> created =
+        List<AclEntry> created =
                 sourceAcls.stream().filter(acl -> !before.contains(acl)).toList();
-        changes.addAll(AccessDecisions.add(state.apply(changes), created).changes());
+        changes.addAll(AclDecisions.add(state.apply(changes), created).changes());
         changes.add(new MirrorLinked(link.with(link.options().withAcls(sourceAcls))));
         return new Decision<>(changes, true);
     }
@@ -359,9 +359,9 @@ public final class MirrorDecisions {
      * treated as invalid, and consumers that have seen the higher epoch would wait for it forever. The reply is the
      * number of epochs raised.
      */
-    public static Decision<Integer> raiseTerms(ClusterState state, List<SeenTerm> seen) {
+    public static Decision<Integer> raiseTerms(ClusterState state, List<SourceLeaderEpoch> seen) {
         List<MetadataChange> changes = new ArrayList<>();
-        for (SeenTerm term : seen) {
+        for (SourceLeaderEpoch term : seen) {
             state.image()
                     .topic(term.topicId())
                     .filter(topic ->

@@ -3,7 +3,7 @@ package io.millrace.cluster.controller;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.RoleChanged;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.RoleMember;
 import io.millrace.security.access.Roles;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class RoleDecisions {
         }
 
         /** Revokes the role assignments whose ACL form matches the filter. */
-        void takeWhere(Predicate<AccessRule> gone) {
+        void takeWhere(Predicate<AclEntry> gone) {
             before.members()
                     .forEach((role, members) -> members.stream()
                             .map(member -> new RoleMember(role, member))

@@ -4,8 +4,8 @@ import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.TierChanged;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,8 +20,8 @@ public final class TierDecisions {
     public static Decision<Boolean> change(ClusterState state, TierProposal proposal) {
         Optional<PartitionRegistration> partition =
                 state.image().topic(proposal.topicId()).flatMap(topic -> topic.partition(proposal.partition()));
-        Optional<TierMark> now = state.image().tier(proposal.topicId(), proposal.partition());
-        TierMark after = proposal.after();
+        Optional<RemoteLogRange> now = state.image().tier(proposal.topicId(), proposal.partition());
+        RemoteLogRange after = proposal.after();
         if (partition.isPresent() && now.equals(Optional.of(after))) {
             return new Decision<>(List.of(), true);
         }
@@ -43,7 +43,8 @@ public final class TierDecisions {
      * Clears a partition's remote storage state after its leader reports that no objects remain. The reply is whether
      * that is in effect.
      */
-    public static Decision<Boolean> end(ClusterState state, TierKey key, int leader, int leaderEpoch, TierMark last) {
+    public static Decision<Boolean> end(
+            ClusterState state, TieredPartitionId key, int leader, int leaderEpoch, RemoteLogRange last) {
         boolean leads = state.image()
                 .topic(key.topicId())
                 .flatMap(topic -> topic.partition(key.partition()))
@@ -55,7 +56,7 @@ public final class TierDecisions {
     }
 
     /** Clears the state of deleted topics' partitions whose objects have been removed. */
-    public static Decision<Boolean> forget(ClusterState state, List<TierKey> swept) {
+    public static Decision<Boolean> forget(ClusterState state, List<TieredPartitionId> swept) {
         List<MetadataChange> changes = swept.stream()
                 .filter(key -> state.image().topic(key.topicId()).isEmpty())
                 .filter(key -> state.image().tiers().containsKey(key))

@@ -1,6 +1,6 @@
 package io.millrace.cluster.controller;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.common.TopicId;
 import java.util.Optional;
 
@@ -10,4 +10,9 @@ import java.util.Optional;
  * @param before the expected current state
  */
 public record TierProposal(
-        TopicId topicId, int partition, int leader, int leaderEpoch, Optional<TierMark> before, TierMark after) {}
+        TopicId topicId,
+        int partition,
+        int leader,
+        int leaderEpoch,
+        Optional<RemoteLogRange> before,
+        RemoteLogRange after) {}

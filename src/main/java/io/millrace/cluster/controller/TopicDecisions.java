@@ -11,9 +11,9 @@ import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicNames;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.placement.ReplicaPlacement;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
@@ -35,7 +35,7 @@ final class TopicDecisions {
     }
 
     Outcome<TopicCreated> create(ClusterImage image, CreateTopic command) {
-        Optional<Refusal> unusable = unusable(image, command.name());
+        Optional<OperationError> unusable = unusable(image, command.name());
         if (unusable.isPresent()) {
             return new Outcome.Refused<>(unusable.get());
         }
@@ -66,17 +66,17 @@ final class TopicDecisions {
     }
 
     /** Returns why the name cannot be used for a new topic; empty if it can. */
-    static Optional<Refusal> unusable(ClusterImage image, String name) {
+    static Optional<OperationError> unusable(ClusterImage image, String name) {
         Optional<String> badName = TopicNames.complaint(name);
         if (badName.isPresent()) {
-            return Optional.of(new Refusal(Reason.INVALID_TOPIC, badName.get()));
+            return Optional.of(new OperationError(Reason.INVALID_TOPIC, badName.get()));
         }
         if (image.topic(name).isPresent()) {
             // Kafka's exact wording, because scripts match on it.
-            return Optional.of(new Refusal(Reason.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists."));
+            return Optional.of(new OperationError(Reason.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists."));
         }
         return collidingWith(image, name)
-                .map(other -> new Refusal(
+                .map(other -> new OperationError(
                         Reason.INVALID_TOPIC,
                         ("Topic '%s' collides with existing topic '%s', because metric names do not distinguish '.'"
                                         + " from '_'.")

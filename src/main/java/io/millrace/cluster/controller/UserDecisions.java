@@ -6,7 +6,7 @@ import io.millrace.cluster.MetadataChange.SecretShared;
 import io.millrace.cluster.MetadataChange.SessionsEnded;
 import io.millrace.cluster.MetadataChange.UserChanged;
 import io.millrace.common.Secret;
-import io.millrace.security.login.EndedSessions;
+import io.millrace.security.login.RevokedSessions;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.Users;
 import java.util.ArrayList;
@@ -57,11 +57,11 @@ public final class UserDecisions {
     /**
      * Revokes an owner's browser sessions, up to and including a given one.
      *
-     * @param owner the owner of the sessions, as identified in {@link EndedSessions}
+     * @param owner the owner of the sessions, as identified in {@link RevokedSessions}
      * @param endMs the expiry time of that session
      */
     public static Decision<Boolean> endSessions(ClusterState state, String owner, long endMs, long nowMs) {
-        EndedSessions before = state.image().security().users().ended();
+        RevokedSessions before = state.image().security().users().ended();
         return before.lastMs(owner) >= endMs
                 ? new Decision<>(List.of(), false)
                 : new Decision<>(List.of(new SessionsEnded(before.with(owner, endMs, nowMs))), true);

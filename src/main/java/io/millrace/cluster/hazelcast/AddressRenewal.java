@@ -24,10 +24,10 @@ final class AddressRenewal {
     private static final long[] AFTER_CHANGE_MS = {500, 2_000, 5_000};
 
     private final Vertx vertx;
-    private final KnownNodes manager;
+    private final CachingClusterManager manager;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    AddressRenewal(Vertx vertx, KnownNodes manager) {
+    AddressRenewal(Vertx vertx, CachingClusterManager manager) {
         this.vertx = vertx;
         this.manager = manager;
     }

@@ -26,8 +26,8 @@ public record ClusterSettings(
         List<String> seeds,
         Optional<Path> configFile,
         Optional<MemberTls> tls,
-        RegisterNeed register,
-        Optional<MetNodes> met) {
+        RegisterMode register,
+        Optional<KnownPeersFile> met) {
     /** Creates the settings for a cluster without member authentication. */
     public ClusterSettings(
             int nodeId,
@@ -46,7 +46,7 @@ public record ClusterSettings(
                 seeds,
                 configFile,
                 Optional.empty(),
-                RegisterNeed.WHERE_OTHERS_DO,
+                RegisterMode.WHERE_OTHERS_DO,
                 Optional.empty());
     }
 
@@ -56,7 +56,7 @@ public record ClusterSettings(
 
     /** Returns the number of CP members that hold the head register; 0 if this broker does not use one. */
     int cpMemberCount() {
-        return register == RegisterNeed.ALWAYS ? HazelcastTuning.cpMemberCount(seeds) : 0;
+        return register == RegisterMode.ALWAYS ? HazelcastTuning.cpMemberCount(seeds) : 0;
     }
 
     /**
@@ -70,6 +70,6 @@ public record ClusterSettings(
     /** Returns a copy for joining members that use a head register. */
     ClusterSettings withRegister() {
         return new ClusterSettings(
-                nodeId, incarnation, clusterName, host, port, seeds, configFile, tls, RegisterNeed.ALWAYS, met);
+                nodeId, incarnation, clusterName, host, port, seeds, configFile, tls, RegisterMode.ALWAYS, met);
     }
 }

@@ -3,10 +3,10 @@ package io.millrace.cluster.hazelcast;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterStore;
 import io.millrace.cluster.CommitOutcome;
+import io.millrace.cluster.CommitUnknownException;
 import io.millrace.cluster.MetadataChange;
-import io.millrace.cluster.UndecidedCommit;
-import io.millrace.cluster.journal.MetadataJournal;
-import io.millrace.cluster.quorum.JournalState;
+import io.millrace.cluster.journal.FileMetadataLog;
+import io.millrace.cluster.quorum.MetadataLogState;
 import io.millrace.cluster.quorum.Proposal;
 import io.millrace.common.Clock;
 import io.vertx.core.DeploymentOptions;
@@ -50,10 +50,10 @@ public final class HazelcastClusterStore implements ClusterStore {
     private final QuorumVerticle quorum;
     private final AtomicBoolean closed = new AtomicBoolean();
     private String deploymentId = "";
-    private volatile ClusterState state = JournalState.BLANK.state();
+    private volatile ClusterState state = MetadataLogState.BLANK.state();
 
     private HazelcastClusterStore(
-            Vertx vertx, HazelcastNode node, MetadataJournal journal, int nodeId, Clock clock, RandomGenerator random) {
+            Vertx vertx, HazelcastNode node, FileMetadataLog journal, int nodeId, Clock clock, RandomGenerator random) {
         this.vertx = vertx;
         this.node = node;
         this.clock = clock;
@@ -72,7 +72,7 @@ public final class HazelcastClusterStore implements ClusterStore {
     public static HazelcastClusterStore open(
             Vertx vertx,
             HazelcastNode node,
-            MetadataJournal journal,
+            FileMetadataLog journal,
             int nodeId,
             Clock clock,
             RandomGenerator random,
@@ -153,7 +153,7 @@ public final class HazelcastClusterStore implements ClusterStore {
         if (result instanceof Proposal.Refused refused) {
             throw new IOException("The metadata change was rejected: " + refused.why());
         }
-        throw new UndecidedCommit(
+        throw new CommitUnknownException(
                 result instanceof Proposal.Undecided undecided ? undecided.why() : "the request timed out",
                 node.restartWanted().isComplete());
     }

@@ -118,7 +118,7 @@ final class HazelcastMembership implements Membership, MembershipListener {
     public Set<Integer> stopped() {
         Set<Integer> members = members().keySet();
         return leftAt.entrySet().stream()
-                .filter(left -> !members.contains(left.getKey()) && Greeting.findsNobodyAt(left.getValue()))
+                .filter(left -> !members.contains(left.getKey()) && MemberProbe.findsNobodyAt(left.getValue()))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

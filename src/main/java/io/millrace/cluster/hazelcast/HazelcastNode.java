@@ -9,7 +9,7 @@ import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.instance.impl.HazelcastInstanceFactory;
 import io.millrace.cluster.journal.NewerVersionException;
-import io.millrace.cluster.quorum.Founders;
+import io.millrace.cluster.quorum.InitialVoters;
 import io.millrace.cluster.register.RegisterDriver;
 import io.millrace.common.Clock;
 import io.vertx.core.Context;
@@ -51,9 +51,9 @@ public final class HazelcastNode implements AutoCloseable {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final HazelcastInstance instance;
-    private final NameCheck names;
+    private final ClusterNameInterceptor names;
     private final HazelcastMembership membership;
-    private final KnownNodes clusterManager;
+    private final CachingClusterManager clusterManager;
     private final Clock clock;
     private final Promise<String> restartWanted = Promise.promise();
     private volatile boolean closing;
@@ -65,22 +65,23 @@ public final class HazelcastNode implements AutoCloseable {
     private volatile Optional<String> endedFor = Optional.empty();
 
     private final int cpMemberCount;
-    private final NamedNodes founders;
+    private final SeedListVoters founders;
     private final Optional<MemberTls> tls;
 
-    private HazelcastNode(HazelcastInstance instance, NameCheck names, ClusterSettings settings, Clock clock) {
+    private HazelcastNode(
+            HazelcastInstance instance, ClusterNameInterceptor names, ClusterSettings settings, Clock clock) {
         this.instance = instance;
         this.names = names;
         this.clock = clock;
         this.cpMemberCount = settings.cpMemberCount();
-        this.founders = new NamedNodes(
+        this.founders = new SeedListVoters(
                 instance.getCluster(),
                 settings.seeds(),
                 new InetSocketAddress(settings.host(), settings.port()),
                 settings.leastFounders());
         this.tls = settings.tls();
         this.membership = new HazelcastMembership(instance.getCluster());
-        this.clusterManager = new KnownNodes(instance, membership);
+        this.clusterManager = new CachingClusterManager(instance, membership);
         instance.getLifecycleService().addLifecycleListener(this::onLifecycle);
     }
 
@@ -93,7 +94,7 @@ public final class HazelcastNode implements AutoCloseable {
         if (settings.tls().isEmpty()) {
             refuseToKnock(settings);
         }
-        NameCheck names = new NameCheck(settings.register() == RegisterNeed.NEVER);
+        ClusterNameInterceptor names = new ClusterNameInterceptor(settings.register() == RegisterMode.NEVER);
         HazelcastNode node = new HazelcastNode(instance(settings, names), names, settings, clock);
         try {
             node.refuseDuplicate(settings);
@@ -101,14 +102,15 @@ public final class HazelcastNode implements AutoCloseable {
             node.close();
             throw refused;
         }
-        if (settings.register() == RegisterNeed.WHERE_OTHERS_DO && node.membership.hasRegister()) {
+        if (settings.register() == RegisterMode.WHERE_OTHERS_DO && node.membership.hasRegister()) {
             node.close();
             return start(settings.withRegister(), clock);
         }
         return node;
     }
 
-    private static HazelcastInstance instance(ClusterSettings settings, NameCheck names) throws IOException {
+    private static HazelcastInstance instance(ClusterSettings settings, ClusterNameInterceptor names)
+            throws IOException {
         try {
             Config config = HazelcastSettings.of(settings).setManagedContext(names);
             return HazelcastInstanceFactory.newHazelcastInstance(
@@ -129,7 +131,7 @@ public final class HazelcastNode implements AutoCloseable {
         Optional<InetSocketAddress> closed = settings.seeds().parallelStream()
                 .flatMap(seed -> SeedAddress.parse(seed).stream())
                 .flatMap(seed -> seed.machines().stream().map(machine -> new InetSocketAddress(machine, seed.port())))
-                .filter(address -> Greeting.of(address, Optional.empty(), REFUSAL_MS) == Greeting.REFUSED)
+                .filter(address -> MemberProbe.of(address, Optional.empty(), REFUSAL_MS) == MemberProbe.REFUSED)
                 .findFirst();
         if (closed.isPresent()) {
             throw new IOException(
@@ -171,7 +173,7 @@ public final class HazelcastNode implements AutoCloseable {
      * @param onSecured called with the host and port of each remote event bus that accepts TLS, before connecting to it
      */
     public void announceTls(EventBusOptions eventBus, BiConsumer<String, Integer> onSecured) {
-        eventBus.setClusterNodeMetadata(KnownNodes.secured());
+        eventBus.setClusterNodeMetadata(CachingClusterManager.secured());
         clusterManager.onSecured(onSecured);
     }
 
@@ -188,21 +190,23 @@ public final class HazelcastNode implements AutoCloseable {
         AddressRenewal renewal = new AddressRenewal(vertx, clusterManager);
         membership.onChange(renewal::onChange);
         renewal.start(AddressRenewal.LOOK_MS);
-        new SplitWatch(
+        new SplitBrainDetector(
                         vertx,
                         () -> membership.members().size(),
                         membership::departed,
                         clock,
                         splitPatience,
                         why -> endAndRestart(vertx, why),
-                        address -> Greeting.of(address, tls) == Greeting.ANSWERED)
+                        address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED)
                 .start();
-        new PromotionWatch(() -> isRunning() && PromotionWatch.isTakingOver(instance), why -> endAndRestart(vertx, why))
+        new StuckPromotionDetector(
+                        () -> isRunning() && StuckPromotionDetector.isTakingOver(instance),
+                        why -> endAndRestart(vertx, why))
                 .start(vertx);
     }
 
     /** Persists the addresses of the other brokers for the next start, now and after each membership change. */
-    public void noteWhoIsMet(Vertx vertx, MetNodes met, Supplier<Set<Integer>> registered) {
+    public void noteWhoIsMet(Vertx vertx, KnownPeersFile met, Supplier<Set<Integer>> registered) {
         Context inTurn = vertx.getOrCreateContext();
         Runnable note = () -> inTurn.executeBlocking(() -> {
             met.note(membership.places(), registered.get());
@@ -304,7 +308,7 @@ public final class HazelcastNode implements AutoCloseable {
 
     /** Returns a broker from the seed list that is running but belongs to a separate cluster. Probes sockets. */
     Optional<InetSocketAddress> namedOutside() {
-        return founders.outside(address -> Greeting.of(address, tls) == Greeting.ANSWERED);
+        return founders.outside(address -> MemberProbe.of(address, tls) == MemberProbe.ANSWERED);
     }
 
     /** Called when this broker's metadata log switches to leader election. */
@@ -313,7 +317,7 @@ public final class HazelcastNode implements AutoCloseable {
     }
 
     /** Returns the policy for which brokers may bootstrap a cluster. */
-    Founders founders() {
+    InitialVoters founders() {
         return founders;
     }
 

@@ -83,9 +83,9 @@ final class HazelcastSettings {
     }
 
     /** @param outside the public address from the config file, as host or host:port */
-    private static OwnAddress ownAddress(ClusterSettings settings, Optional<String> outside) {
+    private static LocalAddressProvider ownAddress(ClusterSettings settings, Optional<String> outside) {
         InetSocketAddress bound = new InetSocketAddress(settings.host(), settings.port());
-        return new OwnAddress(
+        return new LocalAddressProvider(
                 bound,
                 outside.map(address -> AddressUtil.getAddressHolder(address, settings.port()))
                         .map(told -> new InetSocketAddress(told.getAddress(), told.getPort()))

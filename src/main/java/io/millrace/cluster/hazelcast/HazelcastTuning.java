@@ -48,7 +48,7 @@ final class HazelcastTuning {
 
     /**
      * Returns the Hazelcast cluster name, which keeps brokers with different CP member counts from joining each other.
-     * See {@link NameCheck} for brokers without a register.
+     * See {@link ClusterNameInterceptor} for brokers without a register.
      */
     static String clusterName(String name, List<String> seeds) {
         return name + CP + cpMemberCount(seeds);

@@ -8,9 +8,9 @@ import com.hazelcast.internal.cluster.Joiner;
 /** Plugs Millrace's custom components into a Hazelcast member. Immutable. */
 final class MemberContext extends DefaultNodeContext {
     private final ClusterSettings settings;
-    private final NameCheck names;
+    private final ClusterNameInterceptor names;
 
-    MemberContext(ClusterSettings settings, NameCheck names) {
+    MemberContext(ClusterSettings settings, ClusterNameInterceptor names) {
         this.settings = settings;
         this.names = names;
     }
@@ -18,7 +18,7 @@ final class MemberContext extends DefaultNodeContext {
     @Override
     public NodeExtension createNodeExtension(Node node) {
         return settings.tls()
-                .<NodeExtension>map(tls -> new MemberExtension(node, new MemberDoor(tls)))
+                .<NodeExtension>map(tls -> new MemberExtension(node, new MemberTlsInterceptor(tls)))
                 .orElseGet(() -> super.createNodeExtension(node));
     }
 

@@ -8,11 +8,11 @@ import com.hazelcast.internal.server.ServerContext;
 import com.hazelcast.nio.MemberSocketInterceptor;
 import java.util.function.Function;
 
-/** Routes a Hazelcast member's connections through a {@link MemberDoor}, because the open-source edition has no TLS. */
+/** Routes a Hazelcast member's connections through a {@link MemberTlsInterceptor}, because the open-source edition has no TLS. */
 final class MemberExtension extends DefaultNodeExtension {
-    private final MemberDoor door;
+    private final MemberTlsInterceptor door;
 
-    MemberExtension(Node node, MemberDoor door) {
+    MemberExtension(Node node, MemberTlsInterceptor door) {
         super(node);
         this.door = door;
     }

@@ -1,17 +1,17 @@
 package io.millrace.cluster.hazelcast;
 
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.journal.MetadataJournal;
+import io.millrace.cluster.journal.FileMetadataLog;
 import io.millrace.cluster.journal.NewerVersionException;
 import io.millrace.cluster.journal.QuorumCodec;
-import io.millrace.cluster.quorum.EarlierWay;
+import io.millrace.cluster.quorum.LegacyCpOrdering;
 import io.millrace.cluster.quorum.Message;
 import io.millrace.cluster.quorum.Proposal;
 import io.millrace.cluster.quorum.QuorumNode;
 import io.millrace.cluster.register.RegisterDriver;
 import io.millrace.common.BusAddress;
 import io.millrace.common.Clock;
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
@@ -62,7 +62,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private final int nodeId;
     private final HazelcastNode hazelcast;
     private final HazelcastMembership membership;
-    private final MetadataJournal journal;
+    private final FileMetadataLog journal;
     private final Clock clock;
     private final Consumer<ClusterState> onEffective;
     private final Runnable onReady;
@@ -72,14 +72,14 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     private final QuorumNode node;
     private volatile boolean stopped;
     private volatile @Nullable MessageConsumer<Buffer> messages;
-    private final Strangers strangers = new Strangers();
+    private final ForeignMemberFilter foreignMemberFilter = new ForeignMemberFilter();
     private boolean elects;
     private String journalTrouble = "";
     private long toldOfJournalMs;
     private long journalFailsSinceMs = NEVER;
-    private final JournalWatch watch = new JournalWatch((int) (JOURNAL_PATIENCE_MS / LOOK_MS));
-    private final JournalInbox inbox =
-            new JournalInbox(INBOX_MAX, watch, work -> context.runOnContext(taken -> work.run()));
+    private final MetadataLogWatchdog watch = new MetadataLogWatchdog((int) (JOURNAL_PATIENCE_MS / LOOK_MS));
+    private final QuorumInbox inbox =
+            new QuorumInbox(INBOX_MAX, watch, work -> context.runOnContext(taken -> work.run()));
     private volatile long watchTimer = -1;
     private volatile boolean wasReady;
     private volatile String obstacle = "the broker has just started";
@@ -88,7 +88,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
     QuorumVerticle(
             int nodeId,
             HazelcastNode hazelcast,
-            MetadataJournal journal,
+            FileMetadataLog journal,
             Clock clock,
             RandomGenerator random,
             Consumer<ClusterState> onEffective,
@@ -102,7 +102,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
         this.onReady = onReady;
         this.register = hazelcast.register(nodeId, random, this::onNewer);
         this.node = new QuorumNode(
-                nodeId, hazelcast.founders(), journal, this, random, register.map(EarlierWay.Maker.class::cast));
+                nodeId, hazelcast.founders(), journal, this, random, register.map(LegacyCpOrdering.Maker.class::cast));
     }
 
     @Override
@@ -240,7 +240,8 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
 
     /** Reports changes in this broker's quorum status. */
     private void look() {
-        String here = strangers.obstacle(node.obstacle(), membership.members().values());
+        String here = foreignMemberFilter.obstacle(
+                node.obstacle(), membership.members().values());
         if (!here.equals(obstacle)) {
             obstacle = here;
             LOG.info("Metadata quorum status at commit {}: {}", node.effective(), here.isEmpty() ? "healthy" : here);
@@ -281,7 +282,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             return; // from or to a process that is gone
         }
         String cluster = Optional.ofNullable(headers.get(CLUSTER)).orElse("");
-        if (strangers.isOfThisCluster(sender.get(), members.get(sender.get()), cluster, node.clusterId())) {
+        if (foreignMemberFilter.isOfThisCluster(sender.get(), members.get(sender.get()), cluster, node.clusterId())) {
             decode(body).ifPresent(message -> guarded(() -> node.onMessage(sender.get(), message)));
             look();
         }
@@ -334,7 +335,7 @@ final class QuorumVerticle extends VerticleBase implements QuorumNode.Outside {
             turn.run();
         } catch (IOException failed) {
             if (!stopped) { // After a stop, the log is closed.
-                tellOfJournal(FileReasons.of(failed), FileReasons.remedy(failed));
+                tellOfJournal(FileErrorMessages.of(failed), FileErrorMessages.remedy(failed));
                 node.resign("the metadata log cannot be written: " + journalTrouble);
             }
         }

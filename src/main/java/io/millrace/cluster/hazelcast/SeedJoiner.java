@@ -24,7 +24,7 @@ final class SeedJoiner extends QuickJoiner {
     private static final Logger LOG = LoggerFactory.getLogger(SeedAddress.class);
 
     private final List<String> seeds;
-    private final Optional<MetNodes> met;
+    private final Optional<KnownPeersFile> met;
     private final boolean isPrivate;
     private Set<String> unknown = Set.of();
     private boolean toldOfRefusal;
@@ -35,7 +35,7 @@ final class SeedJoiner extends QuickJoiner {
      * @param met the last known addresses of brokers that the seed list may not include
      * @param isPrivate whether this broker has the cluster's key file
      */
-    SeedJoiner(Node node, List<String> seeds, Optional<MetNodes> met, boolean isPrivate) {
+    SeedJoiner(Node node, List<String> seeds, Optional<KnownPeersFile> met, boolean isPrivate) {
         super(node);
         this.seeds = seeds;
         this.met = met;
@@ -58,7 +58,7 @@ final class SeedJoiner extends QuickJoiner {
 
     private static boolean isRefusedBy(Address address) {
         try {
-            boolean refused = Greeting.of(address.getInetSocketAddress(), Optional.empty()) == Greeting.REFUSED;
+            boolean refused = MemberProbe.of(address.getInetSocketAddress(), Optional.empty()) == MemberProbe.REFUSED;
             if (refused) {
                 LOG.error(
                         "The broker at {} requires inter-broker mTLS, but this broker has no cluster CA file. Copy"

@@ -27,7 +27,7 @@ import java.util.Map;
 /**
  * Serializes one metadata change: a kind byte, then the fields as encoded by {@link Fields}. New fields are only ever
  * appended to a kind; a change in meaning requires a new kind. Kinds 2 to 5 and 9 predate clustering and are read but
- * no longer written. Newer kinds are in {@link LaterChangeCodec}. Stateless.
+ * no longer written. Newer kinds are in {@link FeatureChangeCodec}. Stateless.
  */
 final class MetadataChangeCodec {
     private static final byte CLUSTER_NAMED = 1;
@@ -118,7 +118,7 @@ final class MetadataChangeCodec {
             out.writeByte(PRODUCER_IDS_CLAIMED);
             out.writeLong(claimed.nextProducerId());
         } else {
-            LaterChangeCodec.write(out, change);
+            FeatureChangeCodec.write(out, change);
         }
     }
 
@@ -164,7 +164,7 @@ final class MetadataChangeCodec {
             case BROKER_UNREGISTERED -> new BrokerUnregistered(in.readInt());
             case CONTROLLER_ELECTED -> new ControllerElected(in.readInt(), in.readInt());
             case PRODUCER_IDS_CLAIMED -> new ProducerIdsClaimed(in.readLong());
-            default -> LaterChangeCodec.read(kind, in);
+            default -> FeatureChangeCodec.read(kind, in);
         };
     }
 }

@@ -5,7 +5,7 @@ import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.MirrorOptions;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.NameFilter;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -36,10 +36,10 @@ final class MirrorFields {
         out.writeLong(options.maxBytesPerSecond());
         out.writeBoolean(options.syncsAcls());
         List<AccessRuled> acls = options.sourceAcls().stream()
-                .sorted(Comparator.comparing(AccessRule::toString))
+                .sorted(Comparator.comparing(AclEntry::toString))
                 .map(acl -> new AccessRuled(acl.pattern(), List.of(acl)))
                 .toList();
-        Fields.writeList(out, acls, RuleFields::write);
+        Fields.writeList(out, acls, AclFields::write);
     }
 
     static MirrorOptions readOptions(DataInput in) throws IOException {
@@ -47,7 +47,7 @@ final class MirrorFields {
                 in.readBoolean(),
                 in.readLong(),
                 in.readBoolean(),
-                Fields.readList(in, RuleFields::read).stream()
+                Fields.readList(in, AclFields::read).stream()
                         .flatMap(acls -> acls.rules().stream())
                         .collect(Collectors.toSet()));
     }

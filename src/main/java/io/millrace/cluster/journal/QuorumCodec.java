@@ -2,9 +2,9 @@ package io.millrace.cluster.journal;
 
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.JournalState;
+import io.millrace.cluster.quorum.EntryId;
 import io.millrace.cluster.quorum.Message;
-import io.millrace.cluster.quorum.Stamp;
+import io.millrace.cluster.quorum.MetadataLogState;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -45,7 +45,7 @@ public final class QuorumCodec {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeByte(ENTRY);
-        StampFields.writeEntry(out, entry);
+        EntryFields.writeEntry(out, entry);
         return bytes.toByteArray();
     }
 
@@ -55,7 +55,7 @@ public final class QuorumCodec {
         if (in.readByte() != ENTRY) {
             throw newer("the CP register value");
         }
-        return StampFields.readEntry(in);
+        return EntryFields.readEntry(in);
     }
 
     public static byte[] encode(Message message) throws IOException {
@@ -67,10 +67,10 @@ public final class QuorumCodec {
     private static void write(DataOutputStream out, Message message) throws IOException {
         if (message instanceof Message.Append append) {
             out.writeByte(append.elected() ? ELECTED_APPEND : APPEND);
-            StampFields.writeEntry(out, append.entry());
+            EntryFields.writeEntry(out, append.entry());
         } else if (message instanceof Message.Appended appended) {
             out.writeByte(APPENDED);
-            StampFields.writeStamp(out, appended.last());
+            EntryFields.writeStamp(out, appended.last());
         } else if (message instanceof Message.Refused refused) {
             out.writeByte(REFUSED);
             out.writeLong(refused.promisedTerm());
@@ -87,7 +87,7 @@ public final class QuorumCodec {
             writeHistory(out, history);
         } else if (message instanceof Message.Effective effective) {
             out.writeByte(effective.elected() ? ELECTED_EFFECTIVE : EFFECTIVE);
-            StampFields.writeStamp(out, effective.last());
+            EntryFields.writeStamp(out, effective.last());
             out.writeLong(effective.term());
         } else {
             writeOfElections(out, message);
@@ -105,12 +105,12 @@ public final class QuorumCodec {
             out.writeByte(BEAT);
             out.writeLong(beat.term());
             out.writeLong(beat.number());
-            StampFields.writeStamp(out, beat.effective());
+            EntryFields.writeStamp(out, beat.effective());
         } else if (message instanceof Message.Follows follows) {
             out.writeByte(FOLLOWS);
             out.writeLong(follows.term());
             out.writeLong(follows.number());
-            StampFields.writeStamp(out, follows.last());
+            EntryFields.writeStamp(out, follows.last());
         } else if (message instanceof Message.Ask ask) {
             out.writeByte(ASK);
             out.writeLong(ask.nonce());
@@ -120,7 +120,7 @@ public final class QuorumCodec {
             writeHistory(out, vouched.history());
         } else if (message instanceof Message.Propose propose) {
             out.writeByte(PROPOSE);
-            StampFields.writeEntry(out, propose.entry());
+            EntryFields.writeEntry(out, propose.entry());
             out.writeBoolean(propose.passedOn());
         } else if (message instanceof Message.Resigned resigned) {
             out.writeByte(RESIGNED);
@@ -131,24 +131,24 @@ public final class QuorumCodec {
     public static Message decodeMessage(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         return switch (in.readByte()) {
-            case APPEND -> new Message.Append(StampFields.readEntry(in), false);
-            case ELECTED_APPEND -> new Message.Append(StampFields.readEntry(in), true);
-            case APPENDED -> new Message.Appended(StampFields.readStamp(in));
+            case APPEND -> new Message.Append(EntryFields.readEntry(in), false);
+            case ELECTED_APPEND -> new Message.Append(EntryFields.readEntry(in), true);
+            case APPENDED -> new Message.Appended(EntryFields.readStamp(in));
             case REFUSED -> new Message.Refused(in.readLong());
             case PREPARE -> new Message.Prepare(in.readLong(), false);
             case ELECTED_PREPARE -> new Message.Prepare(in.readLong(), true);
             case PROMISED -> readPromised(in);
             case FETCH -> new Message.Fetch();
             case HISTORY -> readHistory(in);
-            case EFFECTIVE -> new Message.Effective(StampFields.readStamp(in), in.readLong(), false);
-            case ELECTED_EFFECTIVE -> new Message.Effective(StampFields.readStamp(in), in.readLong(), true);
+            case EFFECTIVE -> new Message.Effective(EntryFields.readStamp(in), in.readLong(), false);
+            case ELECTED_EFFECTIVE -> new Message.Effective(EntryFields.readStamp(in), in.readLong(), true);
             case CANVASS -> new Message.Canvass();
             case POLLED -> new Message.Polled(in.readLong(), readPromised(in));
-            case BEAT -> new Message.Beat(in.readLong(), in.readLong(), StampFields.readStamp(in));
-            case FOLLOWS -> new Message.Follows(in.readLong(), in.readLong(), StampFields.readStamp(in));
+            case BEAT -> new Message.Beat(in.readLong(), in.readLong(), EntryFields.readStamp(in));
+            case FOLLOWS -> new Message.Follows(in.readLong(), in.readLong(), EntryFields.readStamp(in));
             case ASK -> new Message.Ask(in.readLong());
             case VOUCHED -> new Message.Vouched(in.readLong(), readHistory(in));
-            case PROPOSE -> new Message.Propose(StampFields.readEntry(in), in.readBoolean());
+            case PROPOSE -> new Message.Propose(EntryFields.readEntry(in), in.readBoolean());
             case RESIGNED -> new Message.Resigned(in.readLong());
             default -> throw newer("a metadata quorum message");
         };
@@ -156,39 +156,39 @@ public final class QuorumCodec {
 
     private static void writePromised(DataOutput out, Message.Promised promised) throws IOException {
         out.writeLong(promised.term());
-        StampFields.writeStamp(out, promised.last());
-        StampFields.writeVoters(out, promised.voters());
+        EntryFields.writeStamp(out, promised.last());
+        EntryFields.writeVoters(out, promised.voters());
         out.writeUTF(promised.clusterId());
         out.writeBoolean(promised.changed());
     }
 
     private static Message.Promised readPromised(DataInputStream in) throws IOException {
         return new Message.Promised(
-                in.readLong(), StampFields.readStamp(in), StampFields.readVoters(in), in.readUTF(), in.readBoolean());
+                in.readLong(), EntryFields.readStamp(in), EntryFields.readVoters(in), in.readUTF(), in.readBoolean());
     }
 
     private static void writeHistory(DataOutput out, Message.History history) throws IOException {
         writeJournal(out, history.journal());
-        StampFields.writeStamp(out, history.effective());
-        Fields.writeList(out, history.recent(), StampFields::writeStamp);
+        EntryFields.writeStamp(out, history.effective());
+        Fields.writeList(out, history.recent(), EntryFields::writeStamp);
     }
 
     private static Message.History readHistory(DataInputStream in) throws IOException {
         return new Message.History(
-                readJournal(in), StampFields.readStamp(in), Fields.readList(in, StampFields::readStamp));
+                readJournal(in), EntryFields.readStamp(in), Fields.readList(in, EntryFields::readStamp));
     }
 
-    private static void writeJournal(DataOutput out, JournalState journal) throws IOException {
-        StampFields.writeStamp(out, journal.last());
-        StampFields.writeVoters(out, journal.voters());
-        StampFields.writeChanges(out, journal.state().toChanges());
+    private static void writeJournal(DataOutput out, MetadataLogState journal) throws IOException {
+        EntryFields.writeStamp(out, journal.last());
+        EntryFields.writeVoters(out, journal.voters());
+        EntryFields.writeChanges(out, journal.state().toChanges());
     }
 
-    private static JournalState readJournal(DataInputStream in) throws IOException {
-        Stamp last = StampFields.readStamp(in);
-        Set<Integer> voters = StampFields.readVoters(in);
-        ClusterState state = ClusterState.empty(JournalState.NO_CONTROLLER).apply(StampFields.readChanges(in));
-        return new JournalState(last, voters, state.at(last.version()));
+    private static MetadataLogState readJournal(DataInputStream in) throws IOException {
+        EntryId last = EntryFields.readStamp(in);
+        Set<Integer> voters = EntryFields.readVoters(in);
+        ClusterState state = ClusterState.empty(MetadataLogState.NO_CONTROLLER).apply(EntryFields.readChanges(in));
+        return new MetadataLogState(last, voters, state.at(last.version()));
     }
 
     private static IOException newer(String where) {

@@ -2,8 +2,8 @@ package io.millrace.cluster.journal;
 
 import io.millrace.cluster.MetadataChange.QuotaChanged;
 import io.millrace.quota.QuotaEntity;
+import io.millrace.quota.QuotaEntityType;
 import io.millrace.quota.QuotaKind;
-import io.millrace.quota.QuotaSubject;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -29,8 +29,8 @@ final class QuotaFields {
     }
 
     static QuotaChanged read(DataInput in) throws IOException {
-        Map<QuotaSubject, Optional<String>> names = new HashMap<>();
-        for (Map.Entry<QuotaSubject, Optional<String>> part : Fields.readList(in, QuotaFields::readName)) {
+        Map<QuotaEntityType, Optional<String>> names = new HashMap<>();
+        for (Map.Entry<QuotaEntityType, Optional<String>> part : Fields.readList(in, QuotaFields::readName)) {
             names.put(part.getKey(), part.getValue());
         }
         Map<QuotaKind, Double> limits = new HashMap<>();
@@ -40,8 +40,8 @@ final class QuotaFields {
         return new QuotaChanged(new QuotaEntity(names), limits);
     }
 
-    private static Map.Entry<QuotaSubject, Optional<String>> readName(DataInput in) throws IOException {
-        QuotaSubject subject = QuotaSubject.named(in.readUTF()).orElseThrow(QuotaFields::newer);
+    private static Map.Entry<QuotaEntityType, Optional<String>> readName(DataInput in) throws IOException {
+        QuotaEntityType subject = QuotaEntityType.named(in.readUTF()).orElseThrow(QuotaFields::newer);
         boolean named = in.readBoolean();
         String name = in.readUTF();
         return Map.entry(subject, named ? Optional.of(name) : Optional.empty());

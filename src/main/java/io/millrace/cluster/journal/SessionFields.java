@@ -1,6 +1,6 @@
 package io.millrace.cluster.journal;
 
-import io.millrace.security.login.EndedSessions;
+import io.millrace.security.login.RevokedSessions;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,13 +9,13 @@ import java.util.Map;
 final class SessionFields {
     private SessionFields() {}
 
-    static Map<String, String> settings(EndedSessions ended) {
+    static Map<String, String> settings(RevokedSessions ended) {
         Map<String, String> settings = new HashMap<>();
         ended.untilMs().forEach((user, lastMs) -> settings.put(user, Long.toString(lastMs)));
         return settings;
     }
 
-    static EndedSessions ended(Map<String, String> settings) throws IOException {
+    static RevokedSessions ended(Map<String, String> settings) throws IOException {
         Map<String, Long> untilMs = new HashMap<>();
         for (Map.Entry<String, String> setting : settings.entrySet()) {
             try {
@@ -24,6 +24,6 @@ final class SessionFields {
                 throw new IOException("the session end time is not a number: " + setting.getValue(), damaged);
             }
         }
-        return new EndedSessions(untilMs);
+        return new RevokedSessions(untilMs);
     }
 }

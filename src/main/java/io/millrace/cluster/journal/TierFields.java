@@ -2,8 +2,8 @@ package io.millrace.cluster.journal;
 
 import io.millrace.cluster.MetadataChange.TierChanged;
 import io.millrace.cluster.MetadataChange.TopicShelved;
-import io.millrace.cluster.ShelvedTopic;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.SoftDeletedTopic;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicId;
 import java.io.DataInput;
@@ -20,7 +20,7 @@ final class TierFields {
         out.writeInt(change.partition());
         out.writeBoolean(change.mark().isPresent());
         if (change.mark().isPresent()) {
-            TierMark mark = change.mark().get();
+            RemoteLogRange mark = change.mark().get();
             out.writeInt(mark.term());
             out.writeLong(mark.sequence());
             out.writeLong(mark.random());
@@ -58,11 +58,11 @@ final class TierFields {
         long untilMs = in.readLong();
         TopicRegistration topic = new TopicRegistration(
                 id, in.readUTF(), Fields.readConfigs(in), Fields.readList(in, Fields::readPartition));
-        return new TopicShelved(id, Optional.of(new ShelvedTopic(topic, untilMs)));
+        return new TopicShelved(id, Optional.of(new SoftDeletedTopic(topic, untilMs)));
     }
 
-    private static TierMark readMark(DataInput in) throws IOException {
-        return new TierMark(
+    private static RemoteLogRange readMark(DataInput in) throws IOException {
+        return new RemoteLogRange(
                 in.readInt(),
                 in.readLong(),
                 in.readLong(),

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param voters the voter set before this entry
  * @param changes empty if the entry only starts a term
  */
-public record Entry(Stamp stamp, Stamp base, Set<Integer> voters, List<MetadataChange> changes) {
+public record Entry(EntryId stamp, EntryId base, Set<Integer> voters, List<MetadataChange> changes) {
     public Entry {
         voters = Set.copyOf(voters);
         changes = List.copyOf(changes);

@@ -18,7 +18,7 @@ public sealed interface Message {
     record Append(Entry entry, boolean elected) implements Message {}
 
     /** Append response: the sender's log has everything up to this position in its term. */
-    record Appended(Stamp last) implements Message {}
+    record Appended(EntryId last) implements Message {}
 
     /** Rejection: the sender has already voted in the given term. */
     record Refused(long promisedTerm) implements Message {}
@@ -36,7 +36,8 @@ public sealed interface Message {
      * @param clusterId empty if the log does not contain it yet
      * @param changed whether the log has any entry that did more than start a term
      */
-    record Promised(long term, Stamp last, Set<Integer> voters, String clusterId, boolean changed) implements Message {
+    record Promised(long term, EntryId last, Set<Integer> voters, String clusterId, boolean changed)
+            implements Message {
         public Promised {
             voters = Set.copyOf(voters);
         }
@@ -51,7 +52,7 @@ public sealed interface Message {
      * @param effective the sender's commit position
      * @param recent the positions of the most recent entries, in order
      */
-    record History(JournalState journal, Stamp effective, List<Stamp> recent) implements Message {
+    record History(MetadataLogState journal, EntryId effective, List<EntryId> recent) implements Message {
         public History {
             recent = List.copyOf(recent);
         }
@@ -63,7 +64,7 @@ public sealed interface Message {
      * @param term the highest term that the sender has voted in
      * @param elected whether the log had switched to leader election as of this entry
      */
-    record Effective(Stamp last, long term, boolean elected) implements Message {}
+    record Effective(EntryId last, long term, boolean elected) implements Message {}
 
     /** Pre-vote request from a node that has no leader. Non-binding. */
     record Canvass() implements Message {}
@@ -82,10 +83,10 @@ public sealed interface Message {
      * @param number incremented with each heartbeat
      * @param effective the leader's commit position
      */
-    record Beat(long term, long number, Stamp effective) implements Message {}
+    record Beat(long term, long number, EntryId effective) implements Message {}
 
     /** Heartbeat response, with the last position in the sender's log. Not sent if the log is empty. */
-    record Follows(long term, long number, Stamp last) implements Message {}
+    record Follows(long term, long number, EntryId last) implements Message {}
 
     /**
      * Snapshot request from a node with an empty log. The leader responds once it has confirmed its leadership with a

@@ -14,28 +14,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class Proposals {
     private final int nodeId;
-    private final JournalKeeper keeper;
+    private final QuorumLog keeper;
     private final Peers peers;
-    private final Agenda agenda;
-    private final Hearing hearing;
-    private final Leadership leadership;
+    private final QuorumState quorumState;
+    private final LeaderTracker leaderTracker;
+    private final LeaderRole leaderRole;
     private long sequence;
-    private @Nullable Attempt attempt;
+    private @Nullable PendingProposal pendingProposal;
 
     Proposals(
             int nodeId,
-            JournalKeeper keeper,
+            QuorumLog keeper,
             Peers peers,
-            Agenda agenda,
-            Hearing hearing,
-            Leadership leadership,
+            QuorumState quorumState,
+            LeaderTracker leaderTracker,
+            LeaderRole leaderRole,
             RandomGenerator random) {
         this.nodeId = nodeId;
         this.keeper = keeper;
         this.peers = peers;
-        this.agenda = agenda;
-        this.hearing = hearing;
-        this.leadership = leadership;
+        this.quorumState = quorumState;
+        this.leaderTracker = leaderTracker;
+        this.leaderRole = leaderRole;
         this.sequence = random.nextLong();
     }
 
@@ -45,12 +45,12 @@ final class Proposals {
      */
     void take(Proposal proposal) {
         abandon("the request timed out");
-        attempt = new Attempt(proposal);
+        pendingProposal = new PendingProposal(proposal);
     }
 
     /** Completes the pending proposal as undecided before its deadline. It may still be committed. */
     void abandon(String why) {
-        Attempt waiting = attempt;
+        PendingProposal waiting = pendingProposal;
         if (waiting != null) {
             answer(waiting, new Undecided(why));
         }
@@ -58,8 +58,8 @@ final class Proposals {
 
     /** Completes the pending proposal as undecided if its deadline has passed. It may still be committed. */
     void expire(String why) {
-        Attempt waiting = attempt;
-        if (waiting != null && waiting.isOverdue(agenda.nowMs())) {
+        PendingProposal waiting = pendingProposal;
+        if (waiting != null && waiting.isOverdue(quorumState.nowMs())) {
             answer(waiting, new Undecided(why.isEmpty() ? "the request timed out" : why));
         }
     }
@@ -69,7 +69,7 @@ final class Proposals {
      * the committed log.
      */
     Optional<Entry> next() {
-        Attempt waiting = attempt;
+        PendingProposal waiting = pendingProposal;
         if (waiting == null) {
             return Optional.empty();
         }
@@ -92,17 +92,17 @@ final class Proposals {
      * Sends the pending entry if that is due: first to the leader, and on retries to a random node, which forwards it.
      */
     void say(Entry entry) throws IOException {
-        Attempt waiting = attempt;
-        if (waiting == null || !waiting.isToBeSaid(agenda.nowMs())) {
+        PendingProposal waiting = pendingProposal;
+        if (waiting == null || !waiting.isToBeSaid(quorumState.nowMs())) {
             return;
         }
-        boolean isFirst = waiting.say(agenda.nowMs()) == 0;
+        boolean isFirst = waiting.say(quorumState.nowMs()) == 0;
         Propose propose = new Propose(entry, false);
-        if (agenda.isLeading()) {
-            leadership.onPropose(nodeId, propose);
+        if (quorumState.isLeading()) {
+            leaderRole.onPropose(nodeId, propose);
             next(); // already committed if this node alone is a majority
-        } else if (isFirst && hearing.isLed(agenda.nowMs())) {
-            peers.tell(hearing.leader(), propose);
+        } else if (isFirst && leaderTracker.isLed(quorumState.nowMs())) {
+            peers.tell(leaderTracker.leader(), propose);
         } else {
             peers.tellAnyOther(propose);
         }
@@ -113,18 +113,18 @@ final class Proposals {
      * reach the leader.
      */
     void onPropose(int from, Propose propose, Effective here) throws IOException {
-        if (agenda.isLeading()) {
-            leadership.onPropose(from, propose);
+        if (quorumState.isLeading()) {
+            leaderRole.onPropose(from, propose);
         } else if (!propose.passedOn()) {
-            if (hearing.isLedByOtherThan(from, agenda.nowMs())) {
-                peers.tell(hearing.leader(), new Propose(propose.entry(), true));
+            if (leaderTracker.isLedByOtherThan(from, quorumState.nowMs())) {
+                peers.tell(leaderTracker.leader(), new Propose(propose.entry(), true));
             }
             peers.tell(from, here);
         }
     }
 
-    private void answer(Attempt waiting, Proposal.Result result) {
-        attempt = null;
+    private void answer(PendingProposal waiting, Proposal.Result result) {
+        pendingProposal = null;
         waiting.answer(result);
     }
 }

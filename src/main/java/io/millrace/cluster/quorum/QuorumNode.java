@@ -27,21 +27,21 @@ import java.util.random.RandomGenerator;
  * One member of the metadata quorum: a state machine that is driven by messages and ticks and does no I/O itself. Owned
  * by one context. The package documentation describes the protocol.
  *
- * <p>This class is a facade that dispatches to its components. {@link JournalKeeper} guards the log, {@link CatchUp}
- * replicates as a follower, {@link Hearing} tracks the leader, {@link Candidacy} and {@link Leadership} implement the
- * candidate and leader roles, {@link Proposals} drives this node's proposals, and {@link Agenda} holds the current
+ * <p>This class is a facade that dispatches to its components. {@link QuorumLog} guards the log, {@link FollowerRole}
+ * replicates as a follower, {@link LeaderTracker} tracks the leader, {@link CandidateRole} and {@link LeaderRole} implement the
+ * candidate and leader roles, {@link Proposals} drives this node's proposals, and {@link QuorumState} holds the current
  * role.
  */
 public final class QuorumNode {
-    private final JournalKeeper keeper;
+    private final QuorumLog keeper;
     private final Outside outside;
     private final Peers peers;
-    private final Agenda agenda = new Agenda();
-    private final Hearing hearing;
-    private final Leadership leadership;
-    private final Candidacy candidacy;
-    private final CatchUp catchUp;
-    private final Optional<EarlierWay> earlier;
+    private final QuorumState quorumState = new QuorumState();
+    private final LeaderTracker leaderTracker;
+    private final LeaderRole leaderRole;
+    private final CandidateRole candidateRole;
+    private final FollowerRole followerRole;
+    private final Optional<LegacyCpOrdering> earlier;
     private final Proposals proposals;
     private boolean begun;
 
@@ -56,29 +56,31 @@ public final class QuorumNode {
     /**
      * Creates a node on an open metadata log.
      *
-     * @param founders decides which nodes with empty logs may bootstrap a cluster
+     * @param initialVoters decides which nodes with empty logs may bootstrap a cluster
      * @param earlier the legacy protocol, which orders commits until all members support leader election
      */
     public QuorumNode(
             int nodeId,
-            Founders founders,
-            Journal journal,
+            InitialVoters initialVoters,
+            MetadataLog metadataLog,
             Outside outside,
             RandomGenerator random,
-            Optional<EarlierWay.Maker> earlier) {
+            Optional<LegacyCpOrdering.Maker> earlier) {
         this.outside = outside;
         this.peers = new Peers(nodeId, outside, random);
-        this.keeper = new JournalKeeper(journal, effective -> outside.effective(effective.state()));
-        this.hearing = new Hearing(random);
-        this.leadership = new Leadership(nodeId, keeper, peers, agenda, hearing);
-        this.candidacy = new Candidacy(nodeId, founders, keeper, peers, agenda, hearing, leadership, random);
-        this.proposals = new Proposals(nodeId, keeper, peers, agenda, hearing, leadership, random);
+        this.keeper = new QuorumLog(metadataLog, effective -> outside.effective(effective.state()));
+        this.leaderTracker = new LeaderTracker(random);
+        this.leaderRole = new LeaderRole(nodeId, keeper, peers, quorumState, leaderTracker);
+        this.candidateRole =
+                new CandidateRole(nodeId, initialVoters, keeper, peers, quorumState, leaderTracker, leaderRole, random);
+        this.proposals = new Proposals(nodeId, keeper, peers, quorumState, leaderTracker, leaderRole, random);
         this.earlier = earlier.map(maker -> maker.make(keeper, peers));
-        this.catchUp = new CatchUp(keeper, peers, agenda, hearing, this.earlier, random.nextLong());
+        this.followerRole =
+                new FollowerRole(keeper, peers, quorumState, leaderTracker, this.earlier, random.nextLong());
     }
 
     /** Returns the commit position known to this node. */
-    public Stamp effective() {
+    public EntryId effective() {
         return keeper.effective().last();
     }
 
@@ -89,7 +91,7 @@ public final class QuorumNode {
 
     /** Returns whether this node is the quorum leader. */
     public boolean isLeading() {
-        return agenda.isLeading();
+        return quorumState.isLeading();
     }
 
     /** Returns whether this node's log has switched to leader election. */
@@ -100,26 +102,27 @@ public final class QuorumNode {
     /** Returns why this node cannot read or change the metadata, as a sentence fragment; empty if it can. */
     public String obstacle() {
         if (!isElecting()) {
-            return earlier.map(EarlierWay::obstacle).orElse("");
+            return earlier.map(LegacyCpOrdering::obstacle).orElse("");
         }
-        if (agenda.isLeading()) {
+        if (quorumState.isLeading()) {
             return "";
         }
-        if (hearing.isLed(agenda.nowMs())) {
-            return catchUp.isLevel()
+        if (leaderTracker.isLed(quorumState.nowMs())) {
+            return followerRole.isLevel()
                     ? ""
-                    : "this broker has not caught up with the metadata log of leader %d".formatted(hearing.leader());
+                    : "this broker has not caught up with the metadata log of leader %d"
+                            .formatted(leaderTracker.leader());
         }
-        return agenda.obstacle().isEmpty() ? "the metadata quorum has no leader" : agenda.obstacle();
+        return quorumState.obstacle().isEmpty() ? "the metadata quorum has no leader" : quorumState.obstacle();
     }
 
     /** Updates the live members, which are given oldest first. */
     public void onMembers(List<Integer> inOrder) throws IOException {
         if (peers.become(inOrder)) {
-            hearing.onNewcomer();
+            leaderTracker.onNewcomer();
         }
-        hearing.onMembers(peers.alive());
-        earlier.ifPresent(EarlierWay::onMembers);
+        leaderTracker.onMembers(peers.alive());
+        earlier.ifPresent(LegacyCpOrdering::onMembers);
         elect();
         advance();
     }
@@ -143,19 +146,19 @@ public final class QuorumNode {
     /** Advances the clock: resends messages that may have been lost, and times out stalled steps. */
     public void tick(long now) throws IOException {
         begun = true;
-        agenda.passTo(now);
+        quorumState.passTo(now);
         proposals.expire(obstacle());
-        leadership.tick();
-        candidacy.repeat();
-        if (agenda.isOverdue()) {
-            candidacy.giveUp();
+        leaderRole.tick();
+        candidateRole.repeat();
+        if (quorumState.isOverdue()) {
+            candidateRole.giveUp();
         }
         if (isElecting()) {
             elect();
         } else if (earlier.isPresent()) {
             earlier.get().tick(now);
         }
-        if (!agenda.isLeading() && !hearing.isLed(now)) {
+        if (!quorumState.isLeading() && !leaderTracker.isLed(now)) {
             peers.remind(effectiveHere(), isElecting() || obstacle().isEmpty(), now);
         }
         advance();
@@ -163,8 +166,8 @@ public final class QuorumNode {
 
     /** Runs for election if there is no leader. */
     private void elect() throws IOException {
-        if (begun && isElecting() && agenda.isFollowing() && !hearing.isLed(agenda.nowMs())) {
-            candidacy.stand();
+        if (begun && isElecting() && quorumState.isFollowing() && !leaderTracker.isLed(quorumState.nowMs())) {
+            candidateRole.stand();
         }
     }
 
@@ -172,8 +175,8 @@ public final class QuorumNode {
     private boolean isElecting() {
         return earlier.isEmpty()
                 || keeper.isOfElections()
-                || !agenda.isFollowing()
-                || hearing.isLed(agenda.nowMs())
+                || !quorumState.isFollowing()
+                || leaderTracker.isLed(quorumState.nowMs())
                 || earlier.get().isOver();
     }
 
@@ -187,7 +190,7 @@ public final class QuorumNode {
      * commits.
      */
     public void resign(String why) {
-        leadership.resign(why);
+        leaderRole.resign(why);
     }
 
     /** Handles a message from another node. */
@@ -196,15 +199,15 @@ public final class QuorumNode {
             return; // no tick has set the clock yet
         }
         if (peers.onMessageFrom(from)) {
-            hearing.onNewcomer();
-            candidacy.ask(from);
+            leaderTracker.onNewcomer();
+            candidateRole.ask(from);
         }
         if (message instanceof Append append) {
-            catchUp.onAppend(from, append);
+            followerRole.onAppend(from, append);
         } else if (message instanceof Beat beat) {
-            catchUp.onBeat(from, beat);
+            followerRole.onBeat(from, beat);
         } else if (message instanceof Effective told) {
-            catchUp.onEffective(from, told);
+            followerRole.onEffective(from, told);
         } else if (message instanceof Prepare prepare) {
             onPrepare(from, prepare);
         } else if (message instanceof Canvass) {
@@ -214,11 +217,11 @@ public final class QuorumNode {
         } else if (message instanceof History history) {
             onHistory(from, history);
         } else if (message instanceof Vouched vouched) {
-            catchUp.onVouched(from, vouched);
+            followerRole.onVouched(from, vouched);
         } else if (message instanceof Propose propose) {
             proposals.onPropose(from, propose, effectiveHere());
         } else if (message instanceof Resigned resigned) {
-            hearing.onResigned(from, resigned.term());
+            leaderTracker.onResigned(from, resigned.term());
             elect();
         } else {
             onAnswer(from, message);
@@ -229,15 +232,15 @@ public final class QuorumNode {
     /** Handles a message addressed to this node as leader or candidate. */
     private void onAnswer(int from, Message message) throws IOException {
         if (message instanceof Appended appended) {
-            leadership.onAppended(from, appended);
+            leaderRole.onAppended(from, appended);
         } else if (message instanceof Follows follows) {
-            leadership.onFollows(from, follows);
+            leaderRole.onFollows(from, follows);
         } else if (message instanceof Ask ask) {
-            leadership.onAsk(from, ask);
+            leaderRole.onAsk(from, ask);
         } else if (message instanceof Polled polled) {
-            candidacy.onPolled(from, polled);
+            candidateRole.onPolled(from, polled);
         } else if (message instanceof Promised promised) {
-            candidacy.onPromised(from, promised);
+            candidateRole.onPromised(from, promised);
         } else if (message instanceof Refused refused) {
             onRefused(refused.promisedTerm());
         }
@@ -249,8 +252,8 @@ public final class QuorumNode {
     private void onRefused(long term) {
         boolean isNews = term > keeper.highestTerm();
         keeper.hear(term);
-        if (isNews && agenda.duty().mayExpire()) {
-            candidacy.giveUp();
+        if (isNews && quorumState.duty().mayExpire()) {
+            candidateRole.giveUp();
         }
     }
 
@@ -258,30 +261,30 @@ public final class QuorumNode {
         long before = keeper.term();
         Optional<Message> answer = keeper.prepare(from, prepare);
         if (keeper.term() > before) {
-            agenda.follow();
+            quorumState.follow();
             if (prepare.elected()) {
-                hearing.onWordGiven(agenda.nowMs());
+                leaderTracker.onWordGiven(quorumState.nowMs());
             }
         }
         answer.ifPresent(word -> outside.send(from, word));
     }
 
     private void onCanvass(int from) {
-        if (agenda.isLeading()) {
-            leadership.beat();
-        } else if (hearing.isLedByOtherThan(from, agenda.nowMs())) {
+        if (quorumState.isLeading()) {
+            leaderRole.beat();
+        } else if (leaderTracker.isLedByOtherThan(from, quorumState.nowMs())) {
             outside.send(from, new Effective(effective(), keeper.term(), true));
         } else {
-            candidacy.giveWay(from);
-            outside.send(from, candidacy.poll());
+            candidateRole.giveWay(from);
+            outside.send(from, candidateRole.poll());
         }
     }
 
     private void onHistory(int from, History history) throws IOException {
-        boolean taken = candidacy.takes(history)
+        boolean taken = candidateRole.takes(history)
                 || (earlier.isPresent() && earlier.get().takes(history));
         if (!taken) {
-            catchUp.onHistory(from, history);
+            followerRole.onHistory(from, history);
         }
     }
 
@@ -292,7 +295,7 @@ public final class QuorumNode {
             if (waiting.isPresent()) {
                 proposals.say(waiting.get());
             }
-        } else if (hearing.isFree(agenda.nowMs())) {
+        } else if (leaderTracker.isFree(quorumState.nowMs())) {
             earlier.ifPresent(way -> way.advance(waiting));
         }
     }

@@ -1,15 +1,15 @@
 package io.millrace.cluster.register;
 
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.JournalKeeper;
-import io.millrace.cluster.quorum.JournalState;
+import io.millrace.cluster.quorum.EntryId;
 import io.millrace.cluster.quorum.Message.Fetch;
+import io.millrace.cluster.quorum.MetadataLogState;
 import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.Stamp;
-import io.millrace.cluster.register.HeadAnswer.Empty;
-import io.millrace.cluster.register.HeadAnswer.Holds;
-import io.millrace.cluster.register.HeadAnswer.Swapped;
-import io.millrace.cluster.register.HeadAnswer.Unknown;
+import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.cluster.register.HeadRegisterResult.Empty;
+import io.millrace.cluster.register.HeadRegisterResult.Holds;
+import io.millrace.cluster.register.HeadRegisterResult.Swapped;
+import io.millrace.cluster.register.HeadRegisterResult.Unknown;
 import io.millrace.cluster.register.Step.Fetching;
 import io.millrace.cluster.register.Step.Reading;
 import io.millrace.cluster.register.Step.Swapping;
@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Follows the head register: reads it, replicates its entry to a majority, and appends this node's entry after that
- * one. If the register lags behind the metadata logs, {@link TermStart} takes over. Owned by the {@link RegisterWay}.
+ * one. If the register lags behind the metadata logs, {@link TermStart} takes over. Owned by the {@link RegisterOrdering}.
  *
  * <pre>
  *   Reading ──holds an entry──► (Fetching, if entries are missing) ──► Replicating ──► committed
@@ -27,59 +27,65 @@ import java.util.Optional;
  * </pre>
  */
 final class HeadFollower {
-    private final JournalKeeper keeper;
+    private final QuorumLog keeper;
     private final Peers peers;
     private final HeadPort register;
-    private final Agenda agenda;
-    private final Rounds rounds;
+    private final RegisterState registerState;
+    private final EntryReplicator entryReplicator;
     private final TermStart terms;
 
-    HeadFollower(JournalKeeper keeper, Peers peers, HeadPort register, Agenda agenda, Rounds rounds, TermStart terms) {
+    HeadFollower(
+            QuorumLog keeper,
+            Peers peers,
+            HeadPort register,
+            RegisterState registerState,
+            EntryReplicator entryReplicator,
+            TermStart terms) {
         this.keeper = keeper;
         this.peers = peers;
         this.register = register;
-        this.agenda = agenda;
-        this.rounds = rounds;
+        this.registerState = registerState;
+        this.entryReplicator = entryReplicator;
         this.terms = terms;
     }
 
     /** Returns whether this node can assume that the register holds its last committed entry. */
     boolean isCurrent() {
-        JournalState tail = keeper.tail();
+        MetadataLogState tail = keeper.tail();
         return !tail.isBlank()
                 && tail.last().equals(keeper.effective().last())
                 && tail.last().term() >= terms.highestKnown()
-                && !agenda.isRefreshDue();
+                && !registerState.isRefreshDue();
     }
 
     void read() {
-        agenda.become(new Reading());
+        registerState.become(new Reading());
         register.read();
     }
 
     /** Tries to append an entry after the one that the register is assumed to hold. */
     void put(Entry entry) {
-        agenda.become(new Swapping(entry));
+        registerState.become(new Swapping(entry));
         register.swap(Optional.of(entry.base()), entry);
     }
 
     /** Handles a response from the register. */
-    void onAnswer(HeadAnswer answer) throws IOException {
-        if (agenda.step() instanceof Reading) {
+    void onAnswer(HeadRegisterResult answer) throws IOException {
+        if (registerState.step() instanceof Reading) {
             onRead(answer);
-        } else if (agenda.step() instanceof Swapping swapping) {
+        } else if (registerState.step() instanceof Swapping swapping) {
             onSwapped(swapping.entry(), answer);
-        } else if (agenda.step() instanceof SwappingStart) {
-            agenda.rest();
-            agenda.refresh(); // regardless of the result, the register's current value decides
+        } else if (registerState.step() instanceof SwappingStart) {
+            registerState.rest();
+            registerState.refresh(); // regardless of the result, the register's current value decides
         }
     }
 
-    private void onRead(HeadAnswer answer) throws IOException {
+    private void onRead(HeadRegisterResult answer) throws IOException {
         if (answer instanceof Unknown unknown) {
-            agenda.waitFor(unknown.why());
-            agenda.rest();
-            agenda.pause();
+            registerState.waitFor(unknown.why());
+            registerState.rest();
+            registerState.pause();
         } else if (answer instanceof Empty) {
             terms.startWhereDue(Optional.empty());
         } else if (answer instanceof Holds holds) {
@@ -94,32 +100,32 @@ final class HeadFollower {
 
     /** Replicates the register's entry to a majority, unless it is known to be committed. */
     private void follow(Entry head) throws IOException {
-        Stamp last = keeper.tail().last();
+        EntryId last = keeper.tail().last();
         if (keeper.effective().last().covers(head.stamp())) {
-            agenda.settle();
+            registerState.settle();
         } else if (last.equals(head.stamp())) {
-            rounds.replicate(head);
+            entryReplicator.replicate(head);
         } else if (last.equals(head.base())) {
             keeper.take(head);
-            rounds.replicate(head);
+            entryReplicator.replicate(head);
         } else if (last.covers(head.stamp())) {
-            agenda.rest(); // the register has advanced since: read it again
+            registerState.rest(); // the register has advanced since: read it again
         } else {
-            agenda.become(new Fetching(head));
-            agenda.waitFor("this broker has not caught up with the metadata log up to entry " + head.stamp());
+            registerState.become(new Fetching(head));
+            registerState.waitFor("this broker has not caught up with the metadata log up to entry " + head.stamp());
             peers.tellAnyOther(new Fetch());
         }
     }
 
-    private void onSwapped(Entry entry, HeadAnswer answer) throws IOException {
-        agenda.rest();
+    private void onSwapped(Entry entry, HeadRegisterResult answer) throws IOException {
+        registerState.rest();
         boolean writable =
                 entry.stamp().term() >= keeper.term() && keeper.tail().last().equals(entry.base());
         if (answer instanceof Swapped && writable) {
             keeper.take(entry);
-            rounds.replicate(entry);
+            entryReplicator.replicate(entry);
         } else {
-            agenda.refresh();
+            registerState.refresh();
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.millrace.cluster.register;
 
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.Stamp;
+import io.millrace.cluster.quorum.EntryId;
 import java.util.Optional;
 
-/** Port to the head register. Each call results in exactly one call to {@link RegisterWay#onHead}. */
+/** Port to the head register. Each call results in exactly one call to {@link RegisterOrdering#onHead}. */
 public interface HeadPort {
     void read();
 
@@ -13,5 +13,5 @@ public interface HeadPort {
      *
      * @param expected the position of the entry that the register must hold; empty if the register must be empty
      */
-    void swap(Optional<Stamp> expected, Entry update);
+    void swap(Optional<EntryId> expected, Entry update);
 }

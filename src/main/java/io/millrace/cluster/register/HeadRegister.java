@@ -5,12 +5,12 @@ import com.hazelcast.cp.IAtomicReference;
 import io.millrace.cluster.journal.NewerVersionException;
 import io.millrace.cluster.journal.QuorumCodec;
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.Stamp;
-import io.millrace.cluster.register.HeadAnswer.Empty;
-import io.millrace.cluster.register.HeadAnswer.Holds;
-import io.millrace.cluster.register.HeadAnswer.Lost;
-import io.millrace.cluster.register.HeadAnswer.Swapped;
-import io.millrace.cluster.register.HeadAnswer.Unknown;
+import io.millrace.cluster.quorum.EntryId;
+import io.millrace.cluster.register.HeadRegisterResult.Empty;
+import io.millrace.cluster.register.HeadRegisterResult.Holds;
+import io.millrace.cluster.register.HeadRegisterResult.Lost;
+import io.millrace.cluster.register.HeadRegisterResult.Swapped;
+import io.millrace.cluster.register.HeadRegisterResult.Unknown;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
@@ -43,11 +43,11 @@ final class HeadRegister {
 
     /** An entry and its exact bytes in the register, which a compare-and-set must present. */
     private static final class Value {
-        final Stamp stamp;
+        final EntryId stamp;
         final byte[] bytes;
 
-        Value(Stamp stamp, byte[] bytes) {
-            this.stamp = stamp;
+        Value(EntryId entryId, byte[] bytes) {
+            this.stamp = entryId;
             this.bytes = bytes;
         }
     }
@@ -71,7 +71,7 @@ final class HeadRegister {
     }
 
     /** Reads the register. The future never fails. */
-    Future<HeadAnswer> read() {
+    Future<HeadRegisterResult> read() {
         return reference()
                 .compose(reference -> Future.fromCompletionStage(reference.getAsync(), context)
                         .timeout(DEADLINE_MS, TimeUnit.MILLISECONDS))
@@ -80,7 +80,7 @@ final class HeadRegister {
     }
 
     /** Replaces the register's entry by compare-and-set. The future never fails. */
-    Future<HeadAnswer> swap(Optional<Stamp> expected, Entry update) {
+    Future<HeadRegisterResult> swap(Optional<EntryId> expected, Entry update) {
         Value held = last;
         if (expected.isEmpty()) {
             return exchange(null, update);
@@ -94,7 +94,7 @@ final class HeadRegister {
                         : Future.succeededFuture(answer instanceof Unknown ? answer : new Lost()));
     }
 
-    private Future<HeadAnswer> exchange(byte @Nullable [] expected, Entry update) {
+    private Future<HeadRegisterResult> exchange(byte @Nullable [] expected, Entry update) {
         byte[] bytes;
         try {
             bytes = QuorumCodec.encode(update);
@@ -106,7 +106,7 @@ final class HeadRegister {
                         .timeout(DEADLINE_MS, TimeUnit.MILLISECONDS))
                 .map(done -> {
                     last = done ? new Value(update.stamp(), bytes) : null;
-                    return done ? new Swapped() : (HeadAnswer) new Lost();
+                    return done ? new Swapped() : (HeadRegisterResult) new Lost();
                 })
                 .recover(this::unknown);
     }
@@ -117,7 +117,7 @@ final class HeadRegister {
         return reference.compareAndSetAsync(expected, update);
     }
 
-    private HeadAnswer decode(byte @Nullable [] bytes) {
+    private HeadRegisterResult decode(byte @Nullable [] bytes) {
         if (bytes == null) {
             last = null;
             return new Empty();
@@ -134,7 +134,7 @@ final class HeadRegister {
         }
     }
 
-    private Future<HeadAnswer> unknown(Throwable failure) {
+    private Future<HeadRegisterResult> unknown(Throwable failure) {
         Future<IAtomicReference<byte[]>> asked = proxy;
         if (asked != null && asked.isComplete()) {
             proxy = null;

@@ -2,12 +2,12 @@ package io.millrace.cluster.register;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.millrace.cluster.journal.NewerVersionException;
-import io.millrace.cluster.quorum.EarlierWay;
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.Founders;
-import io.millrace.cluster.quorum.JournalKeeper;
+import io.millrace.cluster.quorum.EntryId;
+import io.millrace.cluster.quorum.InitialVoters;
+import io.millrace.cluster.quorum.LegacyCpOrdering;
 import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.Stamp;
+import io.millrace.cluster.quorum.QuorumLog;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -21,10 +21,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects a {@link RegisterWay} to the real head register and runs CP maintenance. Created before the node that it
+ * Connects a {@link RegisterOrdering} to the real head register and runs CP maintenance. Created before the node that it
  * serves, and confined to that node's context after {@link #start}.
  */
-public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
+public final class RegisterDriver implements HeadPort, LegacyCpOrdering.Maker {
     private static final int PROXY_THREADS = 2;
     private static final long PROXY_BLOCKED_HOURS = 24;
     private static final long UPKEEP_TICKS = 5;
@@ -32,14 +32,14 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
     private final int nodeId;
     private final HazelcastInstance hazelcast;
     private final int cpMemberCount;
-    private final Founders founders;
+    private final InitialVoters initialVoters;
     private final RandomGenerator random;
     private final BooleanSupplier allKnowElections;
     private final Consumer<String> wantRestart;
     private final Consumer<NewerVersionException> onNewer;
-    private @Nullable RegisterWay way;
+    private @Nullable RegisterOrdering way;
     private @Nullable HeadRegister head;
-    private @Nullable CpUpkeep upkeep;
+    private @Nullable CpMemberReconciler upkeep;
     private Consumer<Turn> turns = turn -> {};
     private long nowMs;
     private long ticks;
@@ -62,7 +62,7 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
             int nodeId,
             HazelcastInstance hazelcast,
             int cpMemberCount,
-            Founders founders,
+            InitialVoters initialVoters,
             RandomGenerator random,
             BooleanSupplier allKnowElections,
             Consumer<String> wantRestart,
@@ -70,7 +70,7 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
         this.nodeId = nodeId;
         this.hazelcast = hazelcast;
         this.cpMemberCount = cpMemberCount;
-        this.founders = founders;
+        this.initialVoters = initialVoters;
         this.random = random;
         this.allKnowElections = allKnowElections;
         this.wantRestart = wantRestart;
@@ -78,9 +78,17 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
     }
 
     @Override
-    public EarlierWay make(JournalKeeper keeper, Peers peers) {
-        RegisterWay made = new RegisterWay(
-                nodeId, founders, keeper, peers, this, random, allKnowElections, Changeover.SETTLED_MS, this::obstacle);
+    public LegacyCpOrdering make(QuorumLog keeper, Peers peers) {
+        RegisterOrdering made = new RegisterOrdering(
+                nodeId,
+                initialVoters,
+                keeper,
+                peers,
+                this,
+                random,
+                allKnowElections,
+                ElectionSwitchover.SETTLED_MS,
+                this::obstacle);
         way = made;
         return made;
     }
@@ -94,7 +102,7 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
         WorkerExecutor proxies = vertx.createSharedWorkerExecutor(
                 "millrace-cp-proxies-" + nodeId, PROXY_THREADS, PROXY_BLOCKED_HOURS, TimeUnit.HOURS);
         head = new HeadRegister(hazelcast, context, proxies, onNewer);
-        upkeep = new CpUpkeep(hazelcast, context, cpMemberCount, wantRestart);
+        upkeep = new CpMemberReconciler(hazelcast, context, cpMemberCount, wantRestart);
         turns = onAnswer;
     }
 
@@ -122,13 +130,13 @@ public final class RegisterDriver implements HeadPort, EarlierWay.Maker {
     }
 
     @Override
-    public void swap(Optional<Stamp> expected, Entry update) {
+    public void swap(Optional<EntryId> expected, Entry update) {
         answer(started(head).swap(expected, update));
     }
 
-    private void answer(Future<HeadAnswer> asked) {
+    private void answer(Future<HeadRegisterResult> asked) {
         asked.onSuccess(answer -> {
-            started(upkeep).onHead(!(answer instanceof HeadAnswer.Unknown), nowMs);
+            started(upkeep).onHead(!(answer instanceof HeadRegisterResult.Unknown), nowMs);
             turns.accept(() -> started(way).onHead(answer));
         });
     }

@@ -1,12 +1,12 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Campaign;
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.Round;
-import io.millrace.cluster.quorum.Stamp;
+import io.millrace.cluster.quorum.EntryId;
+import io.millrace.cluster.quorum.ReplicationRound;
+import io.millrace.cluster.quorum.VoteTally;
 import java.util.Optional;
 
-/** The current step of a {@link RegisterWay}. Each step holds the state it needs. Owned by that node. */
+/** The current step of a {@link RegisterOrdering}. Each step holds the state it needs. Owned by that node. */
 sealed interface Step {
     /** No step is in progress. */
     record Idle() implements Step {}
@@ -21,26 +21,26 @@ sealed interface Step {
     record Swapping(Entry entry) implements Step {}
 
     /** Waits for a majority to append an entry. */
-    record Replicating(Round round) implements Step {}
+    record Replicating(ReplicationRound round) implements Step {}
 
     /** Waits for a majority of votes. */
-    record Campaigning(Campaign campaign, Optional<Stamp> observedHead) implements Step {}
+    record Campaigning(VoteTally campaign, Optional<EntryId> observedHead) implements Step {}
 
     /** Waits for the snapshot on which a term will start. */
-    record FetchingBase(Campaign campaign, Campaign.Won won, Optional<Stamp> observedHead) implements Step {}
+    record FetchingBase(VoteTally campaign, VoteTally.Won won, Optional<EntryId> observedHead) implements Step {}
 
     /**
      * Waits for a majority to append the first entry of a term.
      *
      * @param observedHead the register's previous value
      */
-    record Starting(Round round, Optional<Stamp> observedHead) implements Step {}
+    record Starting(ReplicationRound round, Optional<EntryId> observedHead) implements Step {}
 
     /** Waits for the compare-and-set of the first entry of a term. */
     record SwappingStart() implements Step {}
 
     /** Returns the entry that this step is replicating to a majority. */
-    default Optional<Round> pending() {
+    default Optional<ReplicationRound> pending() {
         if (this instanceof Replicating replicating) {
             return Optional.of(replicating.round());
         }
@@ -52,7 +52,7 @@ sealed interface Step {
      * started.
      */
     default Optional<String> waitsFor() {
-        return pending().map(Round::toString);
+        return pending().map(ReplicationRound::toString);
     }
 
     /** Returns whether the step is part of starting a term. */
@@ -65,7 +65,9 @@ sealed interface Step {
         if (this instanceof Campaigning campaigning) {
             return campaigning.campaign().term() <= term;
         }
-        return pending().filter(round -> round.entry().stamp().term() < term).isPresent();
+        return pending()
+                .filter(replicationRound -> replicationRound.entry().stamp().term() < term)
+                .isPresent();
     }
 
     /** Returns whether the step waits for other nodes, which may never respond. Register calls always complete. */

@@ -1,17 +1,17 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Campaign;
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.Founders;
-import io.millrace.cluster.quorum.JournalKeeper;
-import io.millrace.cluster.quorum.JournalState;
+import io.millrace.cluster.quorum.EntryId;
+import io.millrace.cluster.quorum.InitialVoters;
 import io.millrace.cluster.quorum.Majority;
 import io.millrace.cluster.quorum.Message.Fetch;
 import io.millrace.cluster.quorum.Message.History;
 import io.millrace.cluster.quorum.Message.Prepare;
 import io.millrace.cluster.quorum.Message.Promised;
+import io.millrace.cluster.quorum.MetadataLogState;
 import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.Stamp;
+import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.cluster.quorum.VoteTally;
 import io.millrace.cluster.register.Step.Campaigning;
 import io.millrace.cluster.register.Step.FetchingBase;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Starts a new term when the register lags behind the metadata logs. The node collects a majority of votes, fetches the
- * most up-to-date log, and appends the first entry of the term to it. Owned by the {@link RegisterWay}.
+ * most up-to-date log, and appends the first entry of the term to it. Owned by the {@link RegisterOrdering}.
  *
  * <pre>
  *   Campaigning ──vote won──► FetchingBase ──snapshot received──► Starting ──on a majority──► (the register)
@@ -32,11 +32,11 @@ final class TermStart {
     private static final int PAUSE_MS = 400;
 
     private final int nodeId;
-    private final Founders founders;
-    private final JournalKeeper keeper;
+    private final InitialVoters initialVoters;
+    private final QuorumLog keeper;
     private final Peers peers;
-    private final Agenda agenda;
-    private final Rounds rounds;
+    private final RegisterState registerState;
+    private final EntryReplicator entryReplicator;
     private final RandomGenerator random;
     /** The highest term that any node is known to have voted in. */
     private long heardTerm;
@@ -47,22 +47,22 @@ final class TermStart {
     /**
      * Creates the component that starts terms.
      *
-     * @param founders decides which nodes with empty logs may bootstrap a cluster
+     * @param initialVoters decides which nodes with empty logs may bootstrap a cluster
      */
     TermStart(
             int nodeId,
-            Founders founders,
-            JournalKeeper keeper,
+            InitialVoters initialVoters,
+            QuorumLog keeper,
             Peers peers,
-            Agenda agenda,
-            Rounds rounds,
+            RegisterState registerState,
+            EntryReplicator entryReplicator,
             RandomGenerator random) {
         this.nodeId = nodeId;
-        this.founders = founders;
+        this.initialVoters = initialVoters;
         this.keeper = keeper;
         this.peers = peers;
-        this.agenda = agenda;
-        this.rounds = rounds;
+        this.registerState = registerState;
+        this.entryReplicator = entryReplicator;
         this.random = random;
         this.sequence = random.nextLong();
     }
@@ -78,73 +78,73 @@ final class TermStart {
             return;
         }
         heardTerm = term;
-        if (agenda.step().isOutdoneBy(term)) {
+        if (registerState.step().isOutdoneBy(term)) {
             giveUp();
         }
     }
 
     /** Abandons the step. A term start, which other nodes may be attempting too, is retried after a backoff. */
     void giveUp() {
-        if (agenda.step().startsTerm()) {
-            notBeforeMs = agenda.nowMs() + random.nextInt(PAUSE_MS);
+        if (registerState.step().startsTerm()) {
+            notBeforeMs = registerState.nowMs() + random.nextInt(PAUSE_MS);
         }
-        agenda.giveUp();
+        registerState.giveUp();
     }
 
     /**
      * Called when the register was rebuilt, or a node voted in a term that the register does not know. Starts a term if
      * this node is responsible and has heard from enough others, since a node that is not listening yet cannot vote.
      */
-    void startWhereDue(Optional<Stamp> observedHead) throws IOException {
-        agenda.rest();
-        agenda.pause();
-        JournalState tail = keeper.tail();
+    void startWhereDue(Optional<EntryId> observedHead) throws IOException {
+        registerState.rest();
+        registerState.pause();
+        MetadataLogState tail = keeper.tail();
         boolean enough = tail.isBlank()
                 ? peers.heard().containsAll(peers.alive())
-                        || founders.missing(peers.heard()).isEmpty()
+                        || initialVoters.missing(peers.heard()).isEmpty()
                 : Majority.of(tail.voters(), peers.heard());
         if (!tail.isBlank() && !Majority.of(tail.voters(), peers.alive())) {
-            agenda.waitFor("a quorum requires %d of voters %s, but only %s are available"
+            registerState.waitFor("a quorum requires %d of voters %s, but only %s are available"
                     .formatted(Majority.needed(tail.voters()), tail.voters(), peers.alive()));
         } else if (!peers.isFirst()) {
-            agenda.waitFor("another broker is expected to start the election");
+            registerState.waitFor("another broker is expected to start the election");
         } else if (!enough) {
-            agenda.waitFor(
+            registerState.waitFor(
                     "brokers %s are available, but only %s have responded".formatted(peers.alive(), peers.heard()));
-        } else if (agenda.nowMs() >= notBeforeMs) {
+        } else if (registerState.nowMs() >= notBeforeMs) {
             begin(highestKnown() + 1, observedHead);
         }
     }
 
-    private void begin(long term, Optional<Stamp> observedHead) throws IOException {
+    private void begin(long term, Optional<EntryId> observedHead) throws IOException {
         keeper.promise(term);
-        Campaign campaign = new Campaign(term, founders);
-        campaign.onPromised(nodeId, keeper.promised(term));
-        agenda.become(new Campaigning(campaign, observedHead));
+        VoteTally voteTally = new VoteTally(term, initialVoters);
+        voteTally.onPromised(nodeId, keeper.promised(term));
+        registerState.become(new Campaigning(voteTally, observedHead));
         peers.tellOthers(new Prepare(term, false));
-        count(campaign, observedHead);
+        count(voteTally, observedHead);
     }
 
     /** Handles a granted vote. */
     void onPromised(int from, Promised promised) throws IOException {
-        if (agenda.step() instanceof Campaigning campaigning) {
+        if (registerState.step() instanceof Campaigning campaigning) {
             campaigning.campaign().onPromised(from, promised);
             count(campaigning.campaign(), campaigning.observedHead());
         }
     }
 
-    private void count(Campaign campaign, Optional<Stamp> observedHead) throws IOException {
-        Campaign.Verdict verdict = campaign.verdict();
-        if (verdict instanceof Campaign.Waiting waiting) {
-            agenda.waitFor(waiting.why());
-        } else if (verdict instanceof Campaign.Won won) {
+    private void count(VoteTally voteTally, Optional<EntryId> observedHead) throws IOException {
+        VoteTally.Verdict verdict = voteTally.verdict();
+        if (verdict instanceof VoteTally.Waiting waiting) {
+            registerState.waitFor(waiting.why());
+        } else if (verdict instanceof VoteTally.Won won) {
             if (keeper.tail().last().equals(won.base())) {
                 startBehind(
-                        new FetchingBase(campaign, won, observedHead),
+                        new FetchingBase(voteTally, won, observedHead),
                         keeper.tail(),
                         keeper.recent().toList());
             } else {
-                agenda.become(new FetchingBase(campaign, won, observedHead));
+                registerState.become(new FetchingBase(voteTally, won, observedHead));
                 peers.tell(won.holder(), new Fetch());
             }
         }
@@ -157,19 +157,19 @@ final class TermStart {
         }
     }
 
-    private void startBehind(FetchingBase begun, JournalState base, List<Stamp> recent) throws IOException {
+    private void startBehind(FetchingBase begun, MetadataLogState base, List<EntryId> recent) throws IOException {
         long term = begun.campaign().term();
         if (term < keeper.term()) {
             giveUp(); // this node has since voted for another candidate
             return;
         }
-        Stamp stamp = new Stamp(term, base.last().version() + 1, nodeId, sequence++);
-        Entry start = new Entry(stamp, base.last(), begun.won().voters(), List.of());
+        EntryId entryId = new EntryId(term, base.last().version() + 1, nodeId, sequence++);
+        Entry start = new Entry(entryId, base.last(), begun.won().voters(), List.of());
         if (keeper.tail().last().equals(base.last())) {
             keeper.take(start);
         } else {
             keeper.install(base, start, recent);
         }
-        rounds.replicateStart(begun.observedHead(), start);
+        entryReplicator.replicateStart(begun.observedHead(), start);
     }
 }

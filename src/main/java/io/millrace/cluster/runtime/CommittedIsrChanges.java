@@ -3,9 +3,9 @@ package io.millrace.cluster.runtime;
 import io.millrace.cluster.controller.IsrDecisions;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Future;
 
 /** Applies ISR changes by committing them to the metadata. Thread-safe because it has no state of its own. */
@@ -28,9 +28,9 @@ public final class CommittedIsrChanges implements IsrChanges {
         if (outcome instanceof Outcome.Done<IsrOutcome> done) {
             return Future.succeededFuture(done.value());
         }
-        Refusal refusal = ((Outcome.Refused<IsrOutcome>) outcome).refusal();
-        return refusal.reason() == Reason.STORAGE_ERROR
-                ? Future.failedFuture(refusal.message())
-                : Future.succeededFuture(new IsrOutcome.Refused(refusal));
+        OperationError operationError = ((Outcome.Refused<IsrOutcome>) outcome).refusal();
+        return operationError.reason() == Reason.STORAGE_ERROR
+                ? Future.failedFuture(operationError.message())
+                : Future.succeededFuture(new IsrOutcome.Refused(operationError));
     }
 }

@@ -5,12 +5,12 @@ import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterStore;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.CommitOutcome;
+import io.millrace.cluster.CommitUnknownException;
 import io.millrace.cluster.MetadataChange;
-import io.millrace.cluster.UndecidedCommit;
 import io.millrace.cluster.controller.Decision;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
  *
  * <p>In a cluster, every broker evaluates its own commands. The store orders the commits and rejects those based on a
  * stale state, whose commands are then evaluated again. Commits from other brokers are applied in the same way.
- * Background changes are made only by the elected controller; see {@link ClusterDuties}.
+ * Background changes are made only by the elected controller; see {@link ControllerBackgroundTasks}.
  *
  * <p>Commands arrive from any thread through a bounded concurrent queue. Any thread can read the current image, a
  * volatile reference to an immutable value. Only the worker changes the remaining state.
@@ -42,10 +42,10 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     private static final long UPKEEP_INTERVAL_MS = 1_000;
 
     private final ClusterStore store;
-    private final Optional<ClusterDuties> duties;
+    private final Optional<ControllerBackgroundTasks> duties;
     private final CommandQueue queue = new CommandQueue();
     private final ImagePublisher publisher;
-    private final VersionWaits waits = new VersionWaits();
+    private final MetadataVersionWaiters waits = new MetadataVersionWaiters();
     private Optional<MetadataLimits> limits = Optional.empty();
     private boolean upkeepQueued;
     private volatile boolean stopped;
@@ -56,12 +56,12 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
     }
 
     /** Creates the controller component of a cluster member. The caller remains responsible for closing the store. */
-    public ControllerVerticle(int nodeId, ClusterStore store, ClusterDuties duties) {
+    public ControllerVerticle(int nodeId, ClusterStore store, ControllerBackgroundTasks duties) {
         this(nodeId, store, List.of(), Optional.of(duties));
     }
 
     private ControllerVerticle(
-            int nodeId, ClusterStore store, List<ImageListener> listeners, Optional<ClusterDuties> duties) {
+            int nodeId, ClusterStore store, List<ImageListener> listeners, Optional<ControllerBackgroundTasks> duties) {
         this.store = store;
         this.duties = duties;
         this.publisher = new ImagePublisher(
@@ -221,19 +221,20 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
             commit(batch);
         } catch (IOException failed) {
             LOG.error("Failed to commit a metadata change: {}", failed.getMessage());
-            Refusal refusal = refusalOf(failed);
-            batch.forEach(command -> command.refuse(refusal.reason(), refusal.message()));
+            OperationError operationError = refusalOf(failed);
+            batch.forEach(command -> command.refuse(operationError.reason(), operationError.message()));
             context.runOnContext(next -> turn());
         }
     }
 
     /** Reports a missing quorum as a timeout, as Kafka's controller does, rather than as a misleading storage error. */
-    private static Refusal refusalOf(IOException failed) {
-        return failed instanceof UndecidedCommit
-                ? new Refusal(
+    private static OperationError refusalOf(IOException failed) {
+        return failed instanceof CommitUnknownException
+                ? new OperationError(
                         Reason.TIMED_OUT,
                         "Timed out waiting for a majority of the metadata quorum. " + failed.getMessage())
-                : new Refusal(Reason.STORAGE_ERROR, "The change could not be written to disk: " + failed.getMessage());
+                : new OperationError(
+                        Reason.STORAGE_ERROR, "The change could not be written to disk: " + failed.getMessage());
     }
 
     private void refuseAll() {
@@ -287,7 +288,7 @@ public final class ControllerVerticle extends VerticleBase implements MetadataCo
                     continue;
                 }
                 ClusterImage before = current.image();
-                Optional<Refusal> exceeded =
+                Optional<OperationError> exceeded =
                         limits.flatMap(limit -> limit.check(decided, publisher.image(), before, next.image()));
                 if (exceeded.isPresent()) {
                     command.refuse(exceeded.get().reason(), exceeded.get().message());

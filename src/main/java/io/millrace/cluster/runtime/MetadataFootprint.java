@@ -3,7 +3,7 @@ package io.millrace.cluster.runtime;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.common.PersistentMap;
 import io.millrace.quota.QuotaEntity;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -100,9 +100,9 @@ final class MetadataFootprint {
         return PersistentMap.copyOf(part.apply(after)).weightSince(PersistentMap.copyOf(part.apply(before)), bytes);
     }
 
-    private static long acls(List<AccessRule> acls) {
+    private static long acls(List<AclEntry> acls) {
         long bytes = ENTRY_BYTES;
-        for (AccessRule acl : acls) {
+        for (AclEntry acl : acls) {
             bytes += ACL_BYTES + string(acl.pattern().name()) + string(acl.principal()) + string(acl.host());
         }
         return bytes;

@@ -2,8 +2,8 @@ package io.millrace.cluster.runtime;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.MetadataChange;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.common.text.WireStrings;
 import io.vertx.core.Future;
@@ -36,7 +36,7 @@ public final class MetadataLimits implements ImageListener {
      * @param before the image after the earlier commands of the same batch
      * @param after the image with this command's changes
      */
-    Optional<Refusal> check(
+    Optional<OperationError> check(
             List<MetadataChange> changes, ClusterImage published, ClusterImage before, ClusterImage after) {
         Optional<String> tooLong = changes.stream()
                 .flatMap(MetadataLimits::clientStrings)
@@ -45,13 +45,13 @@ public final class MetadataLimits implements ImageListener {
                                 .stream())
                 .findFirst();
         if (tooLong.isPresent()) {
-            return Optional.of(new Refusal(Reason.INVALID_REQUEST, tooLong.get()));
+            return Optional.of(new OperationError(Reason.INVALID_REQUEST, tooLong.get()));
         }
         if (MetadataFootprint.growthBytes(before, after) <= 0
                 || account.admits(MetadataFootprint.growthBytes(published, after))) {
             return Optional.empty();
         }
-        return Optional.of(new Refusal(Reason.POLICY_VIOLATION, account.reject("add to the cluster metadata")));
+        return Optional.of(new OperationError(Reason.POLICY_VIOLATION, account.reject("add to the cluster metadata")));
     }
 
     /**

@@ -45,7 +45,7 @@ public final class PropertiesFile {
     }
 
     private static Map<String, String> parse(byte[] bytes, UnaryOperator<String> prepared) throws IOException {
-        TextStream stream = TextStream.ofText(Optional.empty());
+        Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
         byte[] begun = stream.next(bytes);
         byte[] rest = stream.end();
         byte[] utf8 = begun.length == 0 ? rest : begun;
@@ -59,7 +59,7 @@ public final class PropertiesFile {
         }
         Map<String, String> values = new LinkedHashMap<>();
         for (String name : properties.stringPropertyNames()) {
-            values.put(Blanks.strip(name), properties.getProperty(name));
+            values.put(Whitespace.strip(name), properties.getProperty(name));
         }
         return values;
     }

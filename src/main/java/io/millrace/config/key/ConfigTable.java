@@ -1,6 +1,6 @@
 package io.millrace.config.key;
 
-import io.millrace.common.text.NearNames;
+import io.millrace.common.text.NameSuggestions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,9 +28,9 @@ public final class ConfigTable {
             SocketKeys.all(),
             HeapKeys.all(),
             TlsKeys.all(),
-            LoginKeys.all(),
-            TokenKeys.all(),
-            TokenKeys.ofConsole(),
+            AuthenticationKeys.all(),
+            OAuthKeys.all(),
+            OAuthKeys.ofConsole(),
             DelegationKeys.all(),
             AccessKeys.all(),
             AuditKeys.all(),
@@ -108,6 +108,6 @@ public final class ConfigTable {
 
     /** Returns the nearest key name within an edit distance of {@code maxDistance}. */
     public Optional<String> nearest(String name, int maxDistance) {
-        return NearNames.nearest(name, keys.keySet(), maxDistance);
+        return NameSuggestions.nearest(name, keys.keySet(), maxDistance);
     }
 }

@@ -179,6 +179,6 @@ public final class KafkaKeys {
                 .filter(machinery -> machinery.has(name))
                 .map(Machinery::reason)
                 .findFirst()
-                .or(() -> KafkaFeatures.reason(name));
+                .or(() -> UnsupportedKafkaKeys.reason(name));
     }
 }

@@ -5,10 +5,10 @@ import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.migration.Groups;
@@ -50,28 +50,38 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
         this.share = nodeHeap.open();
         this.heap = new GroupHeap(groups, share);
         ShareEpochs epochs = new ShareEpochs(topics);
-        ShareStates shareStates = new ShareStates(groups, topics, epochs);
-        ShareGroups shares =
-                new ShareGroups(groups, topics, shareTimings, settings.share().maxSize(), epochs, shareStates);
+        SharePartitionLifecycle sharePartitionLifecycle = new SharePartitionLifecycle(groups, topics, epochs);
+        ShareGroups shares = new ShareGroups(
+                groups, topics, shareTimings, settings.share().maxSize(), epochs, sharePartitionLifecycle);
         this.router = new GroupRouter(
-                settings, timings, groups, topics, new MemberIds(random), shares, shareStates, streams, share);
+                settings,
+                timings,
+                groups,
+                topics,
+                new MemberIds(random),
+                shares,
+                sharePartitionLifecycle,
+                streams,
+                share);
     }
 
     @Override
     public <R> Decision<GroupEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         Invariants.check(command instanceof GroupCommand, "not a group command: %s", command);
-        Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
+        DecisionBuilder<GroupEvent> decisionBuilder = new DecisionBuilder<>(nowMs, groups::apply);
         GroupCommand<R> ofGroups = (GroupCommand<R>) command;
         heap.admit(ofGroups)
-                .ifPresentOrElse(full -> turn.refuse(replyTo, full), () -> ofGroups.decideOn(router, replyTo, turn));
-        return finish(turn);
+                .ifPresentOrElse(
+                        full -> decisionBuilder.refuse(replyTo, full),
+                        () -> ofGroups.decideOn(router, replyTo, decisionBuilder));
+        return finish(decisionBuilder);
     }
 
     @Override
     public Decision<GroupEvent> fire(TimerKey timer, long nowMs) {
-        Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
-        router.fire((GroupTimer) timer, turn);
-        return finish(turn);
+        DecisionBuilder<GroupEvent> decisionBuilder = new DecisionBuilder<>(nowMs, groups::apply);
+        router.fire((GroupTimer) timer, decisionBuilder);
+        return finish(decisionBuilder);
     }
 
     @Override
@@ -82,10 +92,10 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
 
     @Override
     public Decision<GroupEvent> loaded(long nowMs) {
-        Turn<GroupEvent> turn = new Turn<>(nowMs, groups::apply);
+        DecisionBuilder<GroupEvent> decisionBuilder = new DecisionBuilder<>(nowMs, groups::apply);
         share.loaded();
-        router.loaded(turn);
-        return finish(turn);
+        router.loaded(decisionBuilder);
+        return finish(decisionBuilder);
     }
 
     @Override
@@ -101,9 +111,9 @@ public final class GroupCoordinator implements Coordinator<GroupEvent> {
         heap.publish();
     }
 
-    private Decision<GroupEvent> finish(Turn<GroupEvent> turn) {
+    private Decision<GroupEvent> finish(DecisionBuilder<GroupEvent> decisionBuilder) {
         account();
-        return turn.decision();
+        return decisionBuilder.decision();
     }
 
     /** Returns the durable state, for comparing two state machines. */

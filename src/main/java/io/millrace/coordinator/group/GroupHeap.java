@@ -1,11 +1,11 @@
 package io.millrace.coordinator.group;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.CoordinatorHeap.Growth;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.HeapSizes;
-import io.millrace.coordinator.group.command.ChangeShares;
+import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.JoinGroup;
@@ -70,7 +70,7 @@ final class GroupHeap {
     }
 
     /** Rejects a command that needs more heap than is left. Also marks the group of a command that changes soft state. */
-    Optional<Refusal> admit(GroupCommand<?> command) {
+    Optional<OperationError> admit(GroupCommand<?> command) {
         if (command instanceof JoinGroup join) {
             return admit(join);
         } else if (command instanceof SyncGroup sync) {
@@ -81,7 +81,7 @@ final class GroupHeap {
             return admit(heartbeat);
         } else if (command instanceof StreamsGroupHeartbeat heartbeat) {
             return admit(heartbeat);
-        } else if (command instanceof ChangeShares change) {
+        } else if (command instanceof AlterSharedTopics change) {
             return admit(change);
         } else if (command instanceof LeaveGroup leave) {
             groups.touch(leave.groupId());
@@ -89,7 +89,7 @@ final class GroupHeap {
         return Optional.empty();
     }
 
-    private Optional<Refusal> admit(JoinGroup join) {
+    private Optional<OperationError> admit(JoinGroup join) {
         OptionalLong before = groups.classic(join.groupId())
                 .map(group -> group.sizeOfJoining(join))
                 .orElseGet(() -> consumer(join.groupId(), join.memberId(), join.groupInstanceId())
@@ -102,7 +102,7 @@ final class GroupHeap {
                 : admitMember(join.groupId(), bytes + HeapSizes.of(join.protocolType()));
     }
 
-    private Optional<Refusal> admit(SyncGroup sync) {
+    private Optional<OperationError> admit(SyncGroup sync) {
         long bytes = sync.assignments().isEmpty()
                 ? 0
                 : groups.classic(sync.groupId())
@@ -111,7 +111,7 @@ final class GroupHeap {
         return admitResize(sync.groupId(), bytes);
     }
 
-    private Optional<Refusal> admit(ConsumerGroupHeartbeat heartbeat) {
+    private Optional<OperationError> admit(ConsumerGroupHeartbeat heartbeat) {
         Optional<ConsumerMember> known =
                 consumer(heartbeat.groupId(), heartbeat.memberId(), heartbeat.groupInstanceId());
         Optional<ConsumerMemberSpec> spec = known.map(ConsumerMember::spec);
@@ -129,7 +129,7 @@ final class GroupHeap {
                 .flatMap(group -> group.member(memberId).or(() -> instanceId.flatMap(group::staticMember)));
     }
 
-    private Optional<Refusal> admit(ShareGroupHeartbeat heartbeat) {
+    private Optional<OperationError> admit(ShareGroupHeartbeat heartbeat) {
         Optional<ShareMemberSpec> spec = groups.share(heartbeat.groupId())
                 .flatMap(group -> group.member(heartbeat.memberId()))
                 .map(ShareMember::spec);
@@ -141,7 +141,7 @@ final class GroupHeap {
         return admitHeartbeat(heartbeat.groupId(), heartbeat.memberEpoch(), spec.isPresent(), bytes);
     }
 
-    private Optional<Refusal> admit(StreamsGroupHeartbeat heartbeat) {
+    private Optional<OperationError> admit(StreamsGroupHeartbeat heartbeat) {
         Optional<StreamsGroup> group = groups.streams(heartbeat.groupId());
         Optional<StreamsMember> known = group.flatMap(streams -> streams.member(heartbeat.memberId())
                 .or(() -> heartbeat.instanceId().flatMap(streams::staticMember)));
@@ -160,7 +160,7 @@ final class GroupHeap {
     /**
      * An admin operation starts with an empty change. Rejecting a later one would leave share state that no group owns.
      */
-    private Optional<Refusal> admit(ChangeShares change) {
+    private Optional<OperationError> admit(AlterSharedTopics change) {
         boolean admitted = !change.added().isEmpty()
                 || groups.byId(change.groupId()).isPresent()
                 || heap.admits(Growth.NEW, GroupSizes.ofGroup(change.groupId()));
@@ -178,13 +178,13 @@ final class GroupHeap {
     }
 
     /** Epoch 0 joins and a negative epoch leaves, in all three protocols. An unknown member that does not join gets another error. */
-    private Optional<Refusal> admitHeartbeat(String groupId, int memberEpoch, boolean isMember, long bytes) {
+    private Optional<OperationError> admitHeartbeat(String groupId, int memberEpoch, boolean isMember, long bytes) {
         return memberEpoch == 0 && !isMember
                 ? admitMember(groupId, bytes)
                 : admitResize(groupId, memberEpoch >= 0 && isMember ? bytes : 0);
     }
 
-    private Optional<Refusal> admitMember(String groupId, long bytes) {
+    private Optional<OperationError> admitMember(String groupId, long bytes) {
         Optional<Group> group = groups.byId(groupId);
         groups.touch(groupId);
         boolean admitted = group.isPresent()
@@ -195,7 +195,7 @@ final class GroupHeap {
                 : reject((group.isPresent() ? "add a member to group " : "create group ") + groupId);
     }
 
-    private Optional<Refusal> admitResize(String groupId, long bytes) {
+    private Optional<OperationError> admitResize(String groupId, long bytes) {
         groups.touch(groupId);
         return heap.admits(Growth.RESIZE, bytes)
                 ? Optional.empty()
@@ -203,7 +203,7 @@ final class GroupHeap {
     }
 
     /** Clients treat this error as fatal and report it. They would retry most others silently. */
-    private Optional<Refusal> reject(String action) {
+    private Optional<OperationError> reject(String action) {
         return Optional.of(heap.reject(Reason.GROUP_MAX_SIZE_REACHED, action));
     }
 }

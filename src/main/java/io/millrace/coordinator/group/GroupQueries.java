@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.GroupState;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
@@ -16,7 +16,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.migration.Groups;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,14 +30,18 @@ public final class GroupQueries {
         this.groups = groups;
     }
 
-    void describe(DescribeGroup describe, ReplyToken<DescribeGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    void describe(
+            DescribeGroup describe,
+            ReplyToken<DescribeGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ClassicGroup> group = groups.classic(describe.groupId());
         if (group.isPresent()) {
-            turn.answer(replyTo, describe(group.get()));
+            decisionBuilder.answer(replyTo, describe(group.get()));
         } else if (groups.byId(describe.groupId()).isPresent()) {
-            turn.refuse(replyTo, Reason.GROUP_ID_NOT_FOUND, "Group " + describe.groupId() + " is not a classic group.");
+            decisionBuilder.refuse(
+                    replyTo, Reason.GROUP_ID_NOT_FOUND, "Group " + describe.groupId() + " is not a classic group.");
         } else {
-            turn.refuse(replyTo, GroupRefusals.noGroup(describe.groupId()));
+            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(describe.groupId()));
         }
     }
 
@@ -56,15 +60,17 @@ public final class GroupQueries {
     }
 
     void describe(
-            ConsumerGroupDescribe describe, ReplyToken<ConsumerGroupDescribe.Reply> replyTo, Turn<GroupEvent> turn) {
+            ConsumerGroupDescribe describe,
+            ReplyToken<ConsumerGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ConsumerGroup> group = groups.consumer(describe.groupId());
         if (group.isPresent()) {
-            turn.answer(replyTo, describe(group.get()));
+            decisionBuilder.answer(replyTo, describe(group.get()));
         } else if (groups.byId(describe.groupId()).isPresent()) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo, Reason.GROUP_ID_NOT_FOUND, "Group " + describe.groupId() + " is not a consumer group.");
         } else {
-            turn.refuse(replyTo, GroupRefusals.noGroup(describe.groupId()));
+            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(describe.groupId()));
         }
     }
 
@@ -92,8 +98,8 @@ public final class GroupQueries {
                 member.spec().classic().isPresent());
     }
 
-    void list(ListGroups list, ReplyToken<ListGroups.Reply> replyTo, Turn<GroupEvent> turn) {
-        turn.answer(
+    void list(ListGroups list, ReplyToken<ListGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.answer(
                 replyTo,
                 new ListGroups.Reply(groups.all().stream()
                         .filter(group -> isAmong(group.stateLabel(), list.states()))
@@ -109,10 +115,13 @@ public final class GroupQueries {
                         .anyMatch(each -> each.toLowerCase(Locale.ROOT).equals(label.toLowerCase(Locale.ROOT)));
     }
 
-    void history(RebalanceHistory history, ReplyToken<RebalanceHistory.Reply> replyTo, Turn<GroupEvent> turn) {
+    void history(
+            RebalanceHistory history,
+            ReplyToken<RebalanceHistory.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.byId(history.groupId())
                 .ifPresentOrElse(
-                        group -> turn.answer(replyTo, group.history().history()),
-                        () -> turn.refuse(replyTo, GroupRefusals.noGroup(history.groupId())));
+                        group -> decisionBuilder.answer(replyTo, group.history().history()),
+                        () -> decisionBuilder.refuse(replyTo, GroupErrors.noGroup(history.groupId())));
     }
 }

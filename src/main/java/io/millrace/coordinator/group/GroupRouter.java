@@ -1,23 +1,23 @@
 package io.millrace.coordinator.group;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ClassicJoin;
 import io.millrace.coordinator.group.classic.ClassicRebalance;
 import io.millrace.coordinator.group.classic.ClassicRemoval;
 import io.millrace.coordinator.group.classic.ClassicSync;
-import io.millrace.coordinator.group.command.ChangeShares;
+import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
 import io.millrace.coordinator.group.command.DescribeGroup;
-import io.millrace.coordinator.group.command.EndOffsets;
-import io.millrace.coordinator.group.command.ForgetPartitions;
-import io.millrace.coordinator.group.command.GroupDecisions;
+import io.millrace.coordinator.group.command.EndOffsetTransaction;
+import io.millrace.coordinator.group.command.GroupCommandHandler;
 import io.millrace.coordinator.group.command.Heartbeat;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.LeaveGroup;
@@ -28,8 +28,8 @@ import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
-import io.millrace.coordinator.group.command.SharesForgotten;
-import io.millrace.coordinator.group.command.SharesInitialized;
+import io.millrace.coordinator.group.command.ShareStateDeleted;
+import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.command.SkipRecords;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
@@ -37,10 +37,10 @@ import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.command.TransactionVerified;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewNextGroups;
-import io.millrace.coordinator.group.consumer.ConsumerEnrolment;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerHeartbeats;
 import io.millrace.coordinator.group.consumer.ConsumerLeave;
+import io.millrace.coordinator.group.consumer.ConsumerMembership;
 import io.millrace.coordinator.group.consumer.ConsumerSessions;
 import io.millrace.coordinator.group.consumer.ConsumerValidation;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -51,13 +51,13 @@ import io.millrace.coordinator.group.migration.OnlineDowngrade;
 import io.millrace.coordinator.group.migration.OnlineUpgrade;
 import io.millrace.coordinator.group.migration.ProtocolConversion;
 import io.millrace.coordinator.group.offset.DeletedPartitions;
-import io.millrace.coordinator.group.offset.OffsetDecisions;
+import io.millrace.coordinator.group.offset.OffsetCommandHandler;
 import io.millrace.coordinator.group.offset.OffsetExpiry;
 import io.millrace.coordinator.group.offset.OffsetTransactions;
 import io.millrace.coordinator.group.share.ShareGroup;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.Group;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.MemberIds;
@@ -71,7 +71,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Looks up the group for each command and timer and dispatches it to its handler. Owned by its coordinator. */
-final class GroupRouter implements GroupDecisions {
+final class GroupRouter implements GroupCommandHandler {
     private final Groups groups;
     private final ClassicRequests classic;
     private final ClassicRebalance rebalance;
@@ -80,7 +80,7 @@ final class GroupRouter implements GroupDecisions {
     private final ConsumerSessions consumerSessions;
     private final ConsumerLeave consumerLeaves;
     private final ProtocolConversion conversion;
-    private final OffsetDecisions offsets;
+    private final OffsetCommandHandler offsets;
     private final OffsetTransactions transactions;
     private final OffsetExpiry expiry;
     private final GroupQueries queries;
@@ -88,7 +88,7 @@ final class GroupRouter implements GroupDecisions {
     private final ViewQueues viewQueues;
     private final DeletedPartitions deletedPartitions;
     private final ShareGroups shares;
-    private final ShareStates shareStates;
+    private final SharePartitionLifecycle sharePartitionLifecycle;
     private final StreamsGroups streams;
 
     GroupRouter(
@@ -98,17 +98,17 @@ final class GroupRouter implements GroupDecisions {
             TopicCatalog topics,
             MemberIds memberIds,
             ShareGroups shares,
-            ShareStates shareStates,
+            SharePartitionLifecycle sharePartitionLifecycle,
             StreamsSettings streamsSettings,
             HeapShare heap) {
         this.shares = shares;
-        this.shareStates = shareStates;
+        this.sharePartitionLifecycle = sharePartitionLifecycle;
         this.groups = groups;
         TopicNames names = new TopicNames(topics);
         this.rebalance = new ClassicRebalance(settings.classic());
         ClassicRemoval removal = new ClassicRemoval(rebalance);
         this.syncs = new ClassicSync(rebalance, removal);
-        ConsumerEnrolment enrolment = new ConsumerEnrolment(
+        ConsumerMembership enrolment = new ConsumerMembership(
                 settings.consumer(), topics, new OnlineDowngrade(settings, groups, rebalance, names));
         this.consumerSessions = new ConsumerSessions(timings, enrolment);
         this.consumers = new ConsumerHeartbeats(timings, topics, enrolment, consumerSessions);
@@ -128,7 +128,7 @@ final class GroupRouter implements GroupDecisions {
                 topics,
                 conversion,
                 new StreamsHeartbeats(settings.streams().maxSize(), streamsSettings, topics));
-        this.offsets = new OffsetDecisions(settings.offsets(), groups, groups.offsets(), topics, heap);
+        this.offsets = new OffsetCommandHandler(settings.offsets(), groups, groups.offsets(), topics, heap);
         this.transactions = new OffsetTransactions(offsets, groups.offsets());
         this.expiry = new OffsetExpiry(settings.offsets(), groups, groups.offsets());
         this.queries = new GroupQueries(groups);
@@ -139,7 +139,7 @@ final class GroupRouter implements GroupDecisions {
 
     /** Updates the schedules for a group that may have been created, changed or removed. */
     void changed(String groupId) {
-        shareStates.changed(groupId);
+        sharePartitionLifecycle.changed(groupId);
         Optional<Group> group = groups.byId(groupId);
         if (group.isPresent()) {
             expiry.changed(group.get());
@@ -151,249 +151,295 @@ final class GroupRouter implements GroupDecisions {
     }
 
     @Override
-    public void join(JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void join(JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         boolean streamsInUse = groups.streams(join.groupId())
                 .filter(group -> !group.isAbandoned())
                 .isPresent();
         if (groups.share(join.groupId()).isPresent()) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + join.groupId() + " is a share group. Use share consumers, or delete the group.");
         } else if (streamsInUse) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + join.groupId()
                             + " is used by a Streams application with group.protocol=streams. Stop all of its instances"
                             + " before switching to the classic protocol.");
         } else {
-            classic.join(join, replyTo, turn);
+            classic.join(join, replyTo, decisionBuilder);
         }
     }
 
     @Override
-    public void sync(SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, Turn<GroupEvent> turn) {
-        classic.sync(sync, replyTo, turn);
+    public void sync(SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        classic.sync(sync, replyTo, decisionBuilder);
     }
 
     @Override
-    public void heartbeat(Heartbeat heartbeat, ReplyToken<Heartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
-        classic.heartbeat(heartbeat, replyTo, turn);
+    public void heartbeat(
+            Heartbeat heartbeat, ReplyToken<Heartbeat.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        classic.heartbeat(heartbeat, replyTo, decisionBuilder);
     }
 
     @Override
-    public void leave(LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, Turn<GroupEvent> turn) {
-        classic.leave(leave, replyTo, turn);
+    public void leave(
+            LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        classic.leave(leave, replyTo, decisionBuilder);
     }
 
     @Override
-    public void commit(OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void commit(
+            OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (commit.transaction().isPresent()) {
-            transactions.commit(commit, commit.transaction().get(), replyTo, turn);
+            transactions.commit(commit, commit.transaction().get(), replyTo, decisionBuilder);
         } else {
-            offsets.commit(commit, replyTo, turn);
-            classic.committed(commit, turn);
+            offsets.commit(commit, replyTo, decisionBuilder);
+            classic.committed(commit, decisionBuilder);
         }
     }
 
     @Override
     public void verified(
-            TransactionVerified verified, ReplyToken<TransactionVerified.Reply> replyTo, Turn<GroupEvent> turn) {
-        transactions.verified(verified, replyTo, turn);
+            TransactionVerified verified,
+            ReplyToken<TransactionVerified.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        transactions.verified(verified, replyTo, decisionBuilder);
     }
 
     @Override
-    public void endOffsets(EndOffsets end, ReplyToken<EndOffsets.Reply> replyTo, Turn<GroupEvent> turn) {
-        transactions.end(end, replyTo, turn);
+    public void endOffsets(
+            EndOffsetTransaction end,
+            ReplyToken<EndOffsetTransaction.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        transactions.end(end, replyTo, decisionBuilder);
     }
 
     @Override
-    public void fetch(OffsetFetch fetch, ReplyToken<OffsetFetch.Reply> replyTo, Turn<GroupEvent> turn) {
-        offsets.fetch(fetch, replyTo, turn);
+    public void fetch(
+            OffsetFetch fetch, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        offsets.fetch(fetch, replyTo, decisionBuilder);
     }
 
     @Override
-    public void skip(SkipRecords skip, ReplyToken<SkipRecords.Reply> replyTo, Turn<GroupEvent> turn) {
-        offsets.skip(skip, replyTo, turn);
+    public void skip(
+            SkipRecords skip, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        offsets.skip(skip, replyTo, decisionBuilder);
     }
 
     @Override
-    public void deleteOffsets(OffsetDelete delete, ReplyToken<OffsetDelete.Reply> replyTo, Turn<GroupEvent> turn) {
-        offsets.delete(delete, replyTo, turn);
+    public void deleteOffsets(
+            OffsetDelete delete, ReplyToken<OffsetDelete.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        offsets.delete(delete, replyTo, decisionBuilder);
     }
 
     @Override
-    public void forget(ForgetPartitions forget, ReplyToken<ForgetPartitions.Reply> replyTo, Turn<GroupEvent> turn) {
-        shareStates.forget(
+    public void forget(
+            DeletePartitionOffsets forget,
+            ReplyToken<DeletePartitionOffsets.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        sharePartitionLifecycle.forget(
                 forget.partitions().stream()
-                        .map(ForgetPartitions.Deleted::topicId)
+                        .map(DeletePartitionOffsets.Deleted::topicId)
                         .collect(Collectors.toSet()),
-                turn);
-        deletedPartitions.forget(forget, replyTo, turn);
+                decisionBuilder);
+        deletedPartitions.forget(forget, replyTo, decisionBuilder);
     }
 
     @Override
-    public void describe(DescribeGroup describe, ReplyToken<DescribeGroup.Reply> replyTo, Turn<GroupEvent> turn) {
-        queries.describe(describe, replyTo, turn);
+    public void describe(
+            DescribeGroup describe,
+            ReplyToken<DescribeGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        queries.describe(describe, replyTo, decisionBuilder);
     }
 
     @Override
-    public void list(ListGroups list, ReplyToken<ListGroups.Reply> replyTo, Turn<GroupEvent> turn) {
-        queries.list(list, replyTo, turn);
+    public void list(
+            ListGroups list, ReplyToken<ListGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        queries.list(list, replyTo, decisionBuilder);
     }
 
     @Override
-    public void delete(DeleteGroup delete, ReplyToken<DeleteGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void delete(
+            DeleteGroup delete, ReplyToken<DeleteGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ShareGroup> share = groups.share(delete.groupId());
         if (share.isPresent()) {
-            shareStates.delete(share.get(), replyTo, turn);
+            sharePartitionLifecycle.delete(share.get(), replyTo, decisionBuilder);
         } else {
-            offsets.deleteGroup(delete, replyTo, turn);
+            offsets.deleteGroup(delete, replyTo, decisionBuilder);
         }
     }
 
     @Override
-    public void history(RebalanceHistory history, ReplyToken<RebalanceHistory.Reply> replyTo, Turn<GroupEvent> turn) {
-        queries.history(history, replyTo, turn);
+    public void history(
+            RebalanceHistory history,
+            ReplyToken<RebalanceHistory.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        queries.history(history, replyTo, decisionBuilder);
     }
 
     @Override
-    public void view(ViewGroups view, ReplyToken<ViewGroups.Reply> replyTo, Turn<GroupEvent> turn) {
-        views.view(view, replyTo, turn);
+    public void view(
+            ViewGroups view, ReplyToken<ViewGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        views.view(view, replyTo, decisionBuilder);
     }
 
     @Override
-    public void viewNext(ViewNextGroups next, ReplyToken<ViewNextGroups.Reply> replyTo, Turn<GroupEvent> turn) {
-        turn.answer(replyTo, viewQueues.next(next, turn.nowMs()));
+    public void viewNext(
+            ViewNextGroups next,
+            ReplyToken<ViewNextGroups.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.answer(replyTo, viewQueues.next(next, decisionBuilder.nowMs()));
     }
 
     @Override
     public void consumerHeartbeat(
-            ConsumerGroupHeartbeat heartbeat, ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Refusal> refusal = ConsumerValidation.refusalOf(heartbeat)
+            ConsumerGroupHeartbeat heartbeat,
+            ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = ConsumerValidation.refusalOf(heartbeat)
                 .or(() -> groups.byId(heartbeat.groupId())
                         .filter(group -> group instanceof ShareGroup || group instanceof StreamsGroup)
-                        .map(group -> new Refusal(
+                        .map(group -> new OperationError(
                                 Reason.GROUP_ID_NOT_FOUND,
                                 "Group " + heartbeat.groupId() + " is not a consumer group. It is a "
                                         + group.protocolType() + " group.")));
         boolean joins = heartbeat.memberEpoch() == ConsumerValidation.JOINS;
         if (refusal.isEmpty() && joins) {
-            refusal = conversion.toConsumer(heartbeat.groupId(), turn);
+            refusal = conversion.toConsumer(heartbeat.groupId(), decisionBuilder);
         }
         Optional<ConsumerGroup> group = joins && refusal.isEmpty()
                 ? Optional.of(groups.consumerToJoin(heartbeat.groupId()))
                 : groups.consumer(heartbeat.groupId());
         if (refusal.isPresent()) {
-            turn.refuse(replyTo, refusal.get());
+            decisionBuilder.refuse(replyTo, refusal.get());
         } else if (group.isEmpty()) {
-            turn.refuse(replyTo, GroupRefusals.noGroup(heartbeat.groupId()));
+            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(heartbeat.groupId()));
         } else if (heartbeat.memberEpoch() < 0) {
-            consumerLeaves.leave(group.get(), heartbeat, replyTo, turn);
+            consumerLeaves.leave(group.get(), heartbeat, replyTo, decisionBuilder);
         } else {
-            consumers.heartbeat(group.get(), heartbeat, replyTo, turn);
+            consumers.heartbeat(group.get(), heartbeat, replyTo, decisionBuilder);
         }
     }
 
     @Override
     public void describeConsumer(
-            ConsumerGroupDescribe describe, ReplyToken<ConsumerGroupDescribe.Reply> replyTo, Turn<GroupEvent> turn) {
-        queries.describe(describe, replyTo, turn);
+            ConsumerGroupDescribe describe,
+            ReplyToken<ConsumerGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        queries.describe(describe, replyTo, decisionBuilder);
     }
 
     @Override
     public void shareHeartbeat(
-            ShareGroupHeartbeat heartbeat, ReplyToken<ShareGroupHeartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
-        shares.heartbeat(heartbeat, replyTo, turn);
+            ShareGroupHeartbeat heartbeat,
+            ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        shares.heartbeat(heartbeat, replyTo, decisionBuilder);
     }
 
     @Override
     public void streamsHeartbeat(
-            StreamsGroupHeartbeat heartbeat, ReplyToken<StreamsGroupHeartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
-        streams.heartbeat(heartbeat, replyTo, turn);
+            StreamsGroupHeartbeat heartbeat,
+            ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        streams.heartbeat(heartbeat, replyTo, decisionBuilder);
     }
 
     @Override
     public void describeStreams(
-            StreamsGroupDescribe describe, ReplyToken<StreamsGroupDescribe.Reply> replyTo, Turn<GroupEvent> turn) {
-        streams.describe(describe, replyTo, turn);
+            StreamsGroupDescribe describe,
+            ReplyToken<StreamsGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        streams.describe(describe, replyTo, decisionBuilder);
     }
 
     @Override
     public void describeShare(
-            ShareGroupDescribe describe, ReplyToken<ShareGroupDescribe.Reply> replyTo, Turn<GroupEvent> turn) {
-        shares.describe(describe, replyTo, turn);
+            ShareGroupDescribe describe,
+            ReplyToken<ShareGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        shares.describe(describe, replyTo, decisionBuilder);
     }
 
     @Override
-    public void changeShares(ChangeShares change, ReplyToken<ChangeShares.Reply> replyTo, Turn<GroupEvent> turn) {
-        shareStates.change(change, replyTo, turn);
+    public void changeShares(
+            AlterSharedTopics change,
+            ReplyToken<AlterSharedTopics.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        sharePartitionLifecycle.change(change, replyTo, decisionBuilder);
     }
 
     @Override
     public void sharesInitialized(
-            SharesInitialized done, ReplyToken<SharesInitialized.Reply> replyTo, Turn<GroupEvent> turn) {
-        shareStates.initialized(done, replyTo, turn);
+            ShareStateInitialized done,
+            ReplyToken<ShareStateInitialized.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        sharePartitionLifecycle.initialized(done, replyTo, decisionBuilder);
     }
 
     @Override
     public void sharesForgotten(
-            SharesForgotten done, ReplyToken<SharesForgotten.Reply> replyTo, Turn<GroupEvent> turn) {
-        shareStates.forgotten(done, replyTo, turn);
+            ShareStateDeleted done,
+            ReplyToken<ShareStateDeleted.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        sharePartitionLifecycle.forgotten(done, replyTo, decisionBuilder);
     }
 
-    void fire(GroupTimer timer, Turn<GroupEvent> turn) {
+    void fire(GroupTimer timer, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (timer instanceof GroupTimer.OfGroup ofGroup) {
             groups.touch(ofGroup.groupId());
         }
         if (timer instanceof GroupTimer.Session session) {
-            onSessionOver(session, turn);
+            onSessionOver(session, decisionBuilder);
         } else if (timer instanceof GroupTimer.Revocation revocation) {
             groups.consumer(revocation.groupId())
-                    .ifPresent(group -> consumerSessions.onRevocationOver(group, revocation.memberId(), turn));
-            streams.onRevocationOver(revocation, turn);
+                    .ifPresent(
+                            group -> consumerSessions.onRevocationOver(group, revocation.memberId(), decisionBuilder));
+            streams.onRevocationOver(revocation, decisionBuilder);
         } else if (timer instanceof GroupTimer.Rejoin rejoin) {
             groups.consumer(rejoin.groupId())
-                    .ifPresent(group -> consumerSessions.onRejoinOver(group, rejoin.memberId(), turn));
+                    .ifPresent(group -> consumerSessions.onRejoinOver(group, rejoin.memberId(), decisionBuilder));
         } else if (timer instanceof GroupTimer.JoinPhase join) {
-            groups.classic(join.groupId()).ifPresent(group -> rebalance.onJoinPhaseOver(group, turn));
+            groups.classic(join.groupId()).ifPresent(group -> rebalance.onJoinPhaseOver(group, decisionBuilder));
         } else if (timer instanceof GroupTimer.SyncPhase sync) {
-            groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncPhaseOver(group, turn));
+            groups.classic(sync.groupId()).ifPresent(group -> syncs.onSyncPhaseOver(group, decisionBuilder));
         } else if (timer instanceof GroupTimer.OffsetExpiry) {
-            expiry.run(turn);
+            expiry.run(decisionBuilder);
         } else if (timer instanceof GroupTimer.DeletedTopics) {
-            deletedPartitions.run(turn);
+            deletedPartitions.run(decisionBuilder);
         }
     }
 
     /** Handling the session timeout may convert the group to another protocol. */
-    private void onSessionOver(GroupTimer.Session session, Turn<GroupEvent> turn) {
+    private void onSessionOver(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ConsumerGroup> consumerGroup = groups.consumer(session.groupId());
         Optional<ShareGroup> share = groups.share(session.groupId());
         if (share.isPresent()) {
-            shares.onSessionOver(share.get(), session.memberId(), turn);
+            shares.onSessionOver(share.get(), session.memberId(), decisionBuilder);
         } else if (groups.streams(session.groupId()).isPresent()) {
-            streams.onSessionOver(session, turn);
+            streams.onSessionOver(session, decisionBuilder);
         } else if (consumerGroup.isPresent()) {
-            consumerSessions.onSessionOver(consumerGroup.get(), session.memberId(), turn);
+            consumerSessions.onSessionOver(consumerGroup.get(), session.memberId(), decisionBuilder);
         } else {
-            classic.onSessionOver(session, turn);
+            classic.onSessionOver(session, decisionBuilder);
         }
     }
 
     /** Starts the session of every loaded member, and makes groups that exceed the size limit shrink. */
-    void loaded(Turn<GroupEvent> turn) {
-        expiry.scheduleNext(turn);
+    void loaded(DecisionBuilder<GroupEvent> decisionBuilder) {
+        expiry.scheduleNext(decisionBuilder);
         for (Group group : List.copyOf(groups.all())) {
             if (group instanceof ClassicGroup loaded) {
-                classic.loaded(loaded, turn);
+                classic.loaded(loaded, decisionBuilder);
             } else if (group instanceof ConsumerGroup loaded) {
-                consumerSessions.loaded(loaded, turn);
+                consumerSessions.loaded(loaded, decisionBuilder);
             } else if (group instanceof ShareGroup loaded) {
-                shares.loaded(loaded, turn);
+                shares.loaded(loaded, decisionBuilder);
             } else if (group instanceof StreamsGroup loaded) {
-                streams.loaded(loaded, turn);
+                streams.loaded(loaded, decisionBuilder);
             }
         }
     }

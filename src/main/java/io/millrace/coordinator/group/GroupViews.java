@@ -2,8 +2,8 @@ package io.millrace.coordinator.group;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ConsumerProtocol;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
@@ -20,7 +20,7 @@ import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareGroup;
 import io.millrace.coordinator.group.shared.Group;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import io.millrace.coordinator.group.shared.TopicNames;
 import io.millrace.coordinator.group.streams.StreamsGroup;
@@ -51,17 +51,17 @@ final class GroupViews {
         this.names = new TopicNames(catalog);
     }
 
-    void view(ViewGroups view, ReplyToken<ViewGroups.Reply> replyTo, Turn<GroupEvent> turn) {
+    void view(ViewGroups view, ReplyToken<ViewGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         List<GroupView> views = new ArrayList<>();
         for (String groupId : view.groupIds()) {
             Optional<Group> group = groups.byId(groupId);
             if (group.isEmpty()) {
-                turn.refuse(replyTo, GroupRefusals.noGroup(groupId));
+                decisionBuilder.refuse(replyTo, GroupErrors.noGroup(groupId));
                 return;
             }
             views.add(view(group.get()));
         }
-        turn.answer(replyTo, new ViewGroups.Reply(views));
+        decisionBuilder.answer(replyTo, new ViewGroups.Reply(views));
     }
 
     GroupView view(Group group) {

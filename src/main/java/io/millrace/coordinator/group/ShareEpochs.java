@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.share.ShareGroup;
@@ -16,10 +16,10 @@ final class ShareEpochs {
     }
 
     /** Bumps the group epoch, so that a new target assignment is computed. */
-    void bump(ShareGroup group, RebalanceCause cause, Turn<GroupEvent> turn) {
-        group.history().note(cause, turn.nowMs());
-        group.changed(turn.nowMs());
-        turn.emit(new ShareGroupEvent.GroupEpoch(group.groupId(), group.nextEpoch(), hash(group)));
+    void bump(ShareGroup group, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.history().note(cause, decisionBuilder.nowMs());
+        group.changed(decisionBuilder.nowMs());
+        decisionBuilder.emit(new ShareGroupEvent.GroupEpoch(group.groupId(), group.nextEpoch(), hash(group)));
     }
 
     /** Returns the hash of the current metadata of the group's subscribed topics. */

@@ -1,10 +1,10 @@
 package io.millrace.coordinator.group;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
@@ -17,7 +17,7 @@ import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.share.ShareGroup;
 import io.millrace.coordinator.group.share.ShareMember;
 import io.millrace.coordinator.group.share.ShareTargets;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import io.millrace.coordinator.group.shared.ShareTimings;
@@ -44,7 +44,7 @@ final class ShareGroups {
     private final int maxSize;
     private final ShareTargets targets;
     private final ShareEpochs epochs;
-    private final ShareStates states;
+    private final SharePartitionLifecycle states;
 
     ShareGroups(
             Groups groups,
@@ -52,7 +52,7 @@ final class ShareGroups {
             ShareTimings timings,
             int maxSize,
             ShareEpochs epochs,
-            ShareStates states) {
+            SharePartitionLifecycle states) {
         this.groups = groups;
         this.catalog = catalog;
         this.timings = timings;
@@ -63,30 +63,32 @@ final class ShareGroups {
     }
 
     void heartbeat(
-            ShareGroupHeartbeat heartbeat, ReplyToken<ShareGroupHeartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Refusal> refusal =
+            ShareGroupHeartbeat heartbeat,
+            ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal =
                 contradiction(heartbeat).or(() -> ShareGroup.otherType(groups.byId(heartbeat.groupId())));
         boolean joins = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS;
         Optional<ShareGroup> group = refusal.isEmpty() && joins
                 ? Optional.of(groups.shareToJoin(heartbeat.groupId()))
                 : groups.share(heartbeat.groupId());
         if (refusal.isPresent()) {
-            turn.refuse(replyTo, refusal.get());
+            decisionBuilder.refuse(replyTo, refusal.get());
         } else if (group.isEmpty()) {
-            turn.refuse(replyTo, GroupRefusals.noGroup(heartbeat.groupId()));
+            decisionBuilder.refuse(replyTo, GroupErrors.noGroup(heartbeat.groupId()));
         } else if (heartbeat.memberEpoch() == ShareGroupHeartbeat.LEAVES) {
-            leave(group.get(), heartbeat, replyTo, turn);
+            leave(group.get(), heartbeat, replyTo, decisionBuilder);
         } else {
-            Outcome<ShareMember> enrolled = enrol(group.get(), heartbeat, turn);
+            Outcome<ShareMember> enrolled = enrol(group.get(), heartbeat, decisionBuilder);
             if (enrolled instanceof Outcome.Refused<ShareMember> refused) {
-                turn.refuse(replyTo, refused.refusal());
+                decisionBuilder.refuse(replyTo, refused.refusal());
             } else if (enrolled instanceof Outcome.Done<ShareMember> member) {
-                proceed(group.get(), member.value(), heartbeat, replyTo, turn);
+                proceed(group.get(), member.value(), heartbeat, replyTo, decisionBuilder);
             }
         }
     }
 
-    private static Optional<Refusal> contradiction(ShareGroupHeartbeat heartbeat) {
+    private static Optional<OperationError> contradiction(ShareGroupHeartbeat heartbeat) {
         String wrong = "";
         if (heartbeat.groupId().isBlank()) {
             wrong = "GroupId can't be empty.";
@@ -100,14 +102,15 @@ final class ShareGroups {
                 && heartbeat.subscribedTopicNames().map(List::isEmpty).orElse(true)) {
             wrong = "SubscribedTopicNames must be set in the first request.";
         }
-        return wrong.isEmpty() ? Optional.empty() : Optional.of(new Refusal(Reason.INVALID_REQUEST, wrong));
+        return wrong.isEmpty() ? Optional.empty() : Optional.of(new OperationError(Reason.INVALID_REQUEST, wrong));
     }
 
-    private Outcome<ShareMember> enrol(ShareGroup group, ShareGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
+    private Outcome<ShareMember> enrol(
+            ShareGroup group, ShareGroupHeartbeat heartbeat, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ShareMember> known = group.member(heartbeat.memberId());
         boolean joins = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS;
         if (known.isEmpty() && !joins) {
-            return new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), heartbeat.memberId()));
+            return new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), heartbeat.memberId()));
         }
         if (known.isEmpty() && group.members().size() >= maxSize) {
             return Outcome.refused(
@@ -126,12 +129,15 @@ final class ShareGroups {
         }
         ShareMemberSpec next = heartbeat.update(member.spec());
         if (known.isEmpty() || !next.equals(member.spec())) {
-            turn.emit(new ShareGroupEvent.MemberSpecified(group.groupId(), member.memberId(), next));
+            decisionBuilder.emit(new ShareGroupEvent.MemberSpecified(group.groupId(), member.memberId(), next));
         }
         if (known.isEmpty()) {
-            epochs.bump(group, RebalanceCause.wish("member " + member.memberId() + " joined"), turn);
+            epochs.bump(group, RebalanceCause.wish("member " + member.memberId() + " joined"), decisionBuilder);
         } else if (!next.topicNames().equals(member.spec().topicNames())) {
-            epochs.bump(group, RebalanceCause.wish("member " + member.memberId() + " changed its subscription"), turn);
+            epochs.bump(
+                    group,
+                    RebalanceCause.wish("member " + member.memberId() + " changed its subscription"),
+                    decisionBuilder);
         }
         return Outcome.done(group.member(member.memberId()).orElseThrow());
     }
@@ -141,26 +147,27 @@ final class ShareGroups {
             ShareMember enrolled,
             ShareGroupHeartbeat heartbeat,
             ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
-            Turn<GroupEvent> turn) {
-        Optional<Refusal> noStates = group.statesRejected(turn.nowMs());
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> noStates = group.statesRejected(decisionBuilder.nowMs());
         if (noStates.isPresent() && group.initialized().isEmpty()) {
             // The member could never get a record. A group that has other partitions keeps consuming those.
             remove(
                     group,
                     enrolled.memberId(),
                     RebalanceCause.wish("member " + enrolled.memberId() + " was rejected"),
-                    turn);
-            turn.refuse(replyTo, Reason.GROUP_MAX_SIZE_REACHED, noStates.get().message());
+                    decisionBuilder);
+            decisionBuilder.refuse(
+                    replyTo, Reason.GROUP_MAX_SIZE_REACHED, noStates.get().message());
             return;
         }
         if (epochs.hash(group) != group.metadataHash()) {
-            epochs.bump(group, RebalanceCause.wish("the metadata of the subscribed topics changed"), turn);
+            epochs.bump(group, RebalanceCause.wish("the metadata of the subscribed topics changed"), decisionBuilder);
         }
-        states.begin(group, turn);
-        if (group.isTargetDue(turn.nowMs(), timings.assignmentIntervalMs(group.groupId()))
-                && !group.awaitsStates(turn.nowMs(), STATES_PATIENCE_MS)) {
-            targets.make(group, turn);
-            group.history().finish(group.groupEpoch(), group.members().size(), turn.nowMs());
+        states.begin(group, decisionBuilder);
+        if (group.isTargetDue(decisionBuilder.nowMs(), timings.assignmentIntervalMs(group.groupId()))
+                && !group.awaitsStates(decisionBuilder.nowMs(), STATES_PATIENCE_MS)) {
+            targets.make(group, decisionBuilder);
+            group.history().finish(group.groupEpoch(), group.members().size(), decisionBuilder.nowMs());
         }
         ShareMember member = group.member(enrolled.memberId()).orElseThrow();
         PartitionSet before = member.assigned();
@@ -168,15 +175,15 @@ final class ShareGroups {
         boolean current = member.epoch() == group.targetEpoch() && group.targetEpoch() == group.groupEpoch();
         PartitionSet wanted = current ? before : wanted(member);
         if (member.epoch() != group.targetEpoch() || !before.equals(wanted)) {
-            turn.emit(new ShareGroupEvent.MemberTold(
+            decisionBuilder.emit(new ShareGroupEvent.MemberTold(
                     group.groupId(), member.memberId(), group.targetEpoch(), member.epoch(), wanted));
             member = group.member(enrolled.memberId()).orElseThrow();
         }
-        startSession(group, member.memberId(), turn);
+        startSession(group, member.memberId(), decisionBuilder);
         boolean full = heartbeat.memberEpoch() == ShareGroupHeartbeat.JOINS
                 || heartbeat.subscribedTopicNames().isPresent();
         boolean tell = full || !member.assigned().equals(before);
-        turn.answer(
+        decisionBuilder.answer(
                 replyTo,
                 new ShareGroupHeartbeat.Reply(
                         member.memberId(),
@@ -206,57 +213,66 @@ final class ShareGroups {
             ShareGroup group,
             ShareGroupHeartbeat heartbeat,
             ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.member(heartbeat.memberId()).isEmpty()) {
-            turn.refuse(replyTo, GroupRefusals.stranger(group.groupId(), heartbeat.memberId()));
+            decisionBuilder.refuse(replyTo, GroupErrors.stranger(group.groupId(), heartbeat.memberId()));
             return;
         }
-        remove(group, heartbeat.memberId(), RebalanceCause.wish("member " + heartbeat.memberId() + " left"), turn);
-        turn.answer(
+        remove(
+                group,
+                heartbeat.memberId(),
+                RebalanceCause.wish("member " + heartbeat.memberId() + " left"),
+                decisionBuilder);
+        decisionBuilder.answer(
                 replyTo,
                 new ShareGroupHeartbeat.Reply(heartbeat.memberId(), ShareGroupHeartbeat.LEAVES, 0, Optional.empty()));
     }
 
-    private void remove(ShareGroup group, String memberId, RebalanceCause cause, Turn<GroupEvent> turn) {
-        turn.emit(new ShareGroupEvent.MemberToldForgotten(group.groupId(), memberId));
-        turn.emit(new ShareGroupEvent.MemberTargetForgotten(group.groupId(), memberId));
-        turn.emit(new ShareGroupEvent.MemberForgotten(group.groupId(), memberId));
-        turn.cancel(new GroupTimer.Session(group.groupId(), memberId));
-        epochs.bump(group, cause, turn);
+    private void remove(
+            ShareGroup group, String memberId, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.emit(new ShareGroupEvent.MemberToldForgotten(group.groupId(), memberId));
+        decisionBuilder.emit(new ShareGroupEvent.MemberTargetForgotten(group.groupId(), memberId));
+        decisionBuilder.emit(new ShareGroupEvent.MemberForgotten(group.groupId(), memberId));
+        decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), memberId));
+        epochs.bump(group, cause, decisionBuilder);
     }
 
-    private void startSession(ShareGroup group, String memberId, Turn<GroupEvent> turn) {
-        group.heard(memberId, turn.nowMs());
-        turn.schedule(new GroupTimer.Session(group.groupId(), memberId), timings.sessionTimeoutMs(group.groupId()));
+    private void startSession(ShareGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.heard(memberId, decisionBuilder.nowMs());
+        decisionBuilder.schedule(
+                new GroupTimer.Session(group.groupId(), memberId), timings.sessionTimeoutMs(group.groupId()));
     }
 
-    void onSessionOver(ShareGroup group, String memberId, Turn<GroupEvent> turn) {
+    void onSessionOver(ShareGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.member(memberId).isPresent()) {
             String silence = "member " + memberId + " sent no heartbeat for "
                     + timings.sessionTimeoutMs(group.groupId()) + " ms";
-            remove(group, memberId, RebalanceCause.trouble(silence), turn);
+            remove(group, memberId, RebalanceCause.trouble(silence), decisionBuilder);
         }
     }
 
     /** Restarts the timeouts of all loaded members. */
-    void loaded(ShareGroup group, Turn<GroupEvent> turn) {
-        group.members().forEach(member -> startSession(group, member.memberId(), turn));
+    void loaded(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.members().forEach(member -> startSession(group, member.memberId(), decisionBuilder));
     }
 
-    void describe(ShareGroupDescribe describe, ReplyToken<ShareGroupDescribe.Reply> replyTo, Turn<GroupEvent> turn) {
+    void describe(
+            ShareGroupDescribe describe,
+            ReplyToken<ShareGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ShareGroup> group = groups.share(describe.groupId());
         if (group.isEmpty()) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     groups.byId(describe.groupId()).isEmpty()
-                            ? GroupRefusals.noGroup(describe.groupId())
-                            : new Refusal(
+                            ? GroupErrors.noGroup(describe.groupId())
+                            : new OperationError(
                                     Reason.GROUP_ID_NOT_FOUND,
                                     "Group " + describe.groupId() + " is not a share group."));
             return;
         }
         ShareGroup known = group.get();
-        turn.answer(
+        decisionBuilder.answer(
                 replyTo,
                 new ShareGroupDescribe.Reply(
                         known.groupId(),

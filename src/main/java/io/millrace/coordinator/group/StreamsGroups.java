@@ -1,14 +1,14 @@
 package io.millrace.coordinator.group;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.migration.Groups;
 import io.millrace.coordinator.group.migration.ProtocolConversion;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import io.millrace.coordinator.group.streams.StreamsDescriptions;
@@ -32,54 +32,59 @@ final class StreamsGroups {
     }
 
     void heartbeat(
-            StreamsGroupHeartbeat heartbeat, ReplyToken<StreamsGroupHeartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
+            StreamsGroupHeartbeat heartbeat,
+            ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         String groupId = heartbeat.groupId();
         boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
-        Optional<Refusal> refusal = StreamsValidation.refusalOf(heartbeat)
-                .or(() -> joins ? conversion.toStreams(groupId, turn) : absence(groupId));
+        Optional<OperationError> refusal = StreamsValidation.refusalOf(heartbeat)
+                .or(() -> joins ? conversion.toStreams(groupId, decisionBuilder) : absence(groupId));
         if (refusal.isPresent()) {
-            turn.refuse(replyTo, refusal.get());
+            decisionBuilder.refuse(replyTo, refusal.get());
             return;
         }
         StreamsGroup group = groups.streamsToJoin(groupId);
         if (heartbeat.memberEpoch() < 0) {
-            heartbeats.leave(group, heartbeat, replyTo, turn);
+            heartbeats.leave(group, heartbeat, replyTo, decisionBuilder);
         } else {
-            heartbeats.heartbeat(group, heartbeat, replyTo, turn);
+            heartbeats.heartbeat(group, heartbeat, replyTo, decisionBuilder);
             groups.dropUnused(group);
         }
     }
 
-    private Optional<Refusal> absence(String groupId) {
+    private Optional<OperationError> absence(String groupId) {
         return groups.streams(groupId).isPresent()
                 ? Optional.empty()
                 : Optional.of(groups.byId(groupId)
                         .map(StreamsGroup::otherType)
-                        .orElseGet(() -> GroupRefusals.noGroup(groupId)));
+                        .orElseGet(() -> GroupErrors.noGroup(groupId)));
     }
 
     void describe(
-            StreamsGroupDescribe describe, ReplyToken<StreamsGroupDescribe.Reply> replyTo, Turn<GroupEvent> turn) {
+            StreamsGroupDescribe describe,
+            ReplyToken<StreamsGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         absence(describe.groupId())
                 .ifPresentOrElse(
-                        refusal -> turn.refuse(replyTo, refusal),
-                        () -> turn.answer(
+                        operationError -> decisionBuilder.refuse(replyTo, operationError),
+                        () -> decisionBuilder.answer(
                                 replyTo,
                                 StreamsDescriptions.of(
                                         groups.streams(describe.groupId()).orElseThrow(), catalog)));
     }
 
-    void onSessionOver(GroupTimer.Session session, Turn<GroupEvent> turn) {
+    void onSessionOver(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.streams(session.groupId())
-                .ifPresent(group -> heartbeats.sessions().onSessionOver(group, session.memberId(), turn));
+                .ifPresent(group -> heartbeats.sessions().onSessionOver(group, session.memberId(), decisionBuilder));
     }
 
-    void onRevocationOver(GroupTimer.Revocation revocation, Turn<GroupEvent> turn) {
+    void onRevocationOver(GroupTimer.Revocation revocation, DecisionBuilder<GroupEvent> decisionBuilder) {
         groups.streams(revocation.groupId())
-                .ifPresent(group -> heartbeats.sessions().onRevocationOver(group, revocation.memberId(), turn));
+                .ifPresent(
+                        group -> heartbeats.sessions().onRevocationOver(group, revocation.memberId(), decisionBuilder));
     }
 
-    void loaded(StreamsGroup group, Turn<GroupEvent> turn) {
-        heartbeats.sessions().loaded(group, turn);
+    void loaded(StreamsGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        heartbeats.sessions().loaded(group, decisionBuilder);
     }
 }

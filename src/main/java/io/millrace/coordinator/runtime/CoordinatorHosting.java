@@ -6,7 +6,7 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.CoordinatorHeap;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -30,8 +30,8 @@ public final class CoordinatorHosting<E> implements ImageListener {
     private final Vertx vertx;
     private final Clock clock;
     private final int nodeId;
-    private final PartitionDirectory partitions;
-    private final TermCheck terms;
+    private final HostedPartitions partitions;
+    private final LeadershipCheck terms;
     private final CoordinatorKind<E> kind;
     private final CoordinatorDirectory<E> directory = new CoordinatorDirectory<>();
     private final List<Context> workers = new ArrayList<>();
@@ -41,8 +41,8 @@ public final class CoordinatorHosting<E> implements ImageListener {
             Vertx vertx,
             Clock clock,
             int nodeId,
-            PartitionDirectory partitions,
-            TermCheck terms,
+            HostedPartitions partitions,
+            LeadershipCheck terms,
             CoordinatorKind<E> kind) {
         this.vertx = vertx;
         this.clock = clock;

@@ -1,13 +1,13 @@
 package io.millrace.coordinator.runtime;
 
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.ExpiryTimer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -44,8 +44,8 @@ public final class CoordinatorShard<E> {
 
     private final CoordinatorKind<E> kind;
     private final TopicPartition shard;
-    private final PartitionDirectory partitions;
-    private final TermCheck terms;
+    private final HostedPartitions partitions;
+    private final LeadershipCheck terms;
     private final Vertx vertx;
     private final Context context;
     private final Clock clock;
@@ -64,8 +64,8 @@ public final class CoordinatorShard<E> {
     CoordinatorShard(
             CoordinatorKind<E> kind,
             int partition,
-            PartitionDirectory partitions,
-            TermCheck terms,
+            HostedPartitions partitions,
+            LeadershipCheck terms,
             Vertx vertx,
             Context context,
             Clock clock) {
@@ -92,7 +92,7 @@ public final class CoordinatorShard<E> {
         int before = waiting.getAndIncrement();
         if (before >= MAX_WAITING) {
             waiting.decrementAndGet();
-            reply.refuse(ShardRefusals.busy(shard, before));
+            reply.refuse(ShardErrors.busy(shard, before));
         } else {
             inbox.add(new QueuedCommand<>(command, reply));
             wake();
@@ -120,15 +120,15 @@ public final class CoordinatorShard<E> {
      * Clients keep retrying a coordinator that reports loading. If the load is blocked for lack of a majority, they
      * must look for a new coordinator instead.
      */
-    private Refusal whyNotServing() {
+    private OperationError whyNotServing() {
         if (load == null || leadership == null) {
-            return ShardRefusals.elsewhere(shard);
+            return ShardErrors.elsewhere(shard);
         }
         return partitions
                 .find(leadership.topicId(), shard.partition())
                 .flatMap(HostedPartition::separated)
-                .map(separated -> ShardRefusals.unconfirmed(shard, separated))
-                .orElseGet(() -> ShardRefusals.loading(shard));
+                .map(separated -> ShardErrors.unconfirmed(shard, separated))
+                .orElseGet(() -> ShardErrors.loading(shard));
     }
 
     private @Nullable QueuedCommand<?> next() {
@@ -139,9 +139,9 @@ public final class CoordinatorShard<E> {
         return command;
     }
 
-    private void refuseWaiting(Refusal refusal) {
+    private void refuseWaiting(OperationError operationError) {
         for (QueuedCommand<?> command = next(); command != null; command = next()) {
-            command.reply().refuse(refusal);
+            command.reply().refuse(operationError);
         }
     }
 
@@ -161,14 +161,14 @@ public final class CoordinatorShard<E> {
         if (term.equals(leadership)) {
             return;
         }
-        unload(ShardRefusals.elsewhere(shard));
+        unload(ShardErrors.elsewhere(shard));
         leadership = term;
         startLoad(term).begin();
     }
 
     /** Stops serving because this broker no longer leads the partition. */
     void resign() {
-        unload(ShardRefusals.elsewhere(shard));
+        unload(ShardErrors.elsewhere(shard));
         leadership = null;
     }
 
@@ -196,13 +196,13 @@ public final class CoordinatorShard<E> {
                     }
 
                     @Override
-                    public void failed(Refusal refusal) {
-                        unload(refusal);
+                    public void failed(OperationError operationError) {
+                        unload(operationError);
                         startLoad(term).beginIn(nextReloadMs());
                     }
 
                     @Override
-                    public Future<Optional<Refusal>> doubt(long deadlineNanos) {
+                    public Future<Optional<OperationError>> doubt(long deadlineNanos) {
                         return terms.doubt(context, partition, term.leaderEpoch(), deadlineNanos);
                     }
 
@@ -223,14 +223,14 @@ public final class CoordinatorShard<E> {
         return reloadMs;
     }
 
-    private void unload(Refusal refusal) {
+    private void unload(OperationError operationError) {
         timer.cancel();
         if (load != null) {
             load.cancel();
             load = null;
         }
         if (serving != null) {
-            serving.drop(refusal);
+            serving.drop(operationError);
             serving = null;
         }
         wake(); // Serve the commands that queued up during the commit.

@@ -1,11 +1,11 @@
 package io.millrace.coordinator.runtime;
 
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.Answer;
 import io.millrace.coordinator.Command;
+import io.millrace.coordinator.CommandResponse;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.TimerKey;
@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>Owned by the shard's context. One iteration runs at a time: nothing is processed while its batch is in flight, and
  * commands that arrive meanwhile share the next batch. Each iteration therefore starts from committed state. If a
  * commit fails, the state machine is ahead of the log and must be discarded and reloaded. An iteration that appends
- * nothing does not prove that this broker is still the leader. Where that matters, its responses are {@link HeldAnswers
+ * nothing does not prove that this broker is still the leader. Where that matters, its responses are {@link DeferredResponses
  * held} while later iterations proceed.
  */
 final class LoadedShard<E> implements ServingShard {
@@ -52,7 +52,7 @@ final class LoadedShard<E> implements ServingShard {
     private final Clock clock;
     private final Events events;
     private final ShardTimers timers = new ShardTimers();
-    private final HeldAnswers held = new HeldAnswers(this::checkTerm, this::releaseUnless);
+    private final DeferredResponses held = new DeferredResponses(this::checkTerm, this::releaseUnless);
 
     /** Commands that the state machine has received but not completed, or whose response awaits a commit. */
     private final Set<PendingReply<?>> open = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -69,10 +69,10 @@ final class LoadedShard<E> implements ServingShard {
         void turnOver();
 
         /** Called when the state machine has diverged from the log. */
-        void failed(Refusal refusal);
+        void failed(OperationError operationError);
 
-        /** Confirms that this broker is still the leader, or yields the reason why it cannot. See {@link TermCheck}. */
-        Future<Optional<Refusal>> doubt(long deadlineNanos);
+        /** Confirms that this broker is still the leader, or yields the reason why it cannot. See {@link LeadershipCheck}. */
+        Future<Optional<OperationError>> doubt(long deadlineNanos);
 
         /** Submits the result of an effect. */
         <R> Future<Outcome<R>> submit(Command<R> command);
@@ -139,37 +139,37 @@ final class LoadedShard<E> implements ServingShard {
             return false;
         }
         LOGGER.info("Reloading {} because another writer appended to it", partition.topicPartition());
-        events.failed(ShardRefusals.loading(partition.topicPartition()));
+        events.failed(ShardErrors.loading(partition.topicPartition()));
         return true;
     }
 
-    private boolean wantsMore(ShardTurn<E> turn) {
+    private boolean wantsMore(DecisionBatch<E> turn) {
         return turn.hasRoom() && turn.decisions() < MAX_DECISIONS_PER_TURN;
     }
 
     private interface Deciding<E> {
-        void into(ShardTurn<E> turn, long nowNanos);
+        void into(DecisionBatch<E> turn, long nowNanos);
     }
 
     private void turn(Deciding<E> deciding) {
-        ShardTurn<E> turn =
-                new ShardTurn<>(kind.codec(), partition.log().config().maxMessageBytes());
+        DecisionBatch<E> turn =
+                new DecisionBatch<>(kind.codec(), partition.log().config().maxMessageBytes());
         try {
             deciding.into(turn, clock.nowNanos());
         } catch (RuntimeException broken) {
             LOGGER.error("The coordinator for {} failed. Reloading its state", partition.topicPartition(), broken);
-            events.failed(ShardRefusals.broken(partition.topicPartition()));
+            events.failed(ShardErrors.broken(partition.topicPartition()));
             return;
         }
         commit(turn);
     }
 
-    private void decided(ShardTurn<E> turn, Decision<E> decision, long nowMs, long nowNanos) {
+    private void decided(DecisionBatch<E> turn, Decision<E> decision, long nowMs, long nowNanos) {
         turn.add(decision, nowMs);
         decision.timers().forEach(change -> timers.change(change, nowMs, nowNanos));
     }
 
-    private void commit(ShardTurn<E> turn) {
+    private void commit(DecisionBatch<E> turn) {
         Optional<ByteBuffer> batch = turn.nextBatches();
         committing = batch.isPresent();
         if (batch.isEmpty()) {
@@ -187,23 +187,23 @@ final class LoadedShard<E> implements ServingShard {
         return clock.nowNanos() + kind.commitTimeoutMs() * 1_000_000L;
     }
 
-    private void onAppended(ShardTurn<E> turn, AsyncResult<AppendOutcome> appended) {
+    private void onAppended(DecisionBatch<E> turn, AsyncResult<AppendOutcome> appended) {
         if (dropped) {
             return;
         }
         if (appended.failed()) {
             LOGGER.error("The coordinator failed to append to {}", partition.topicPartition(), appended.cause());
-            events.failed(ShardRefusals.broken(partition.topicPartition()));
+            events.failed(ShardErrors.broken(partition.topicPartition()));
         } else if (appended.result() instanceof AppendOutcome.Refused refused) {
-            Refusal refusal = ShardRefusals.notCommitted(partition.topicPartition(), refused.refusal());
-            LOGGER.warn("Reloading the coordinator state: {}", refusal.message());
-            events.failed(refusal);
+            OperationError operationError = ShardErrors.notCommitted(partition.topicPartition(), refused.refusal());
+            LOGGER.warn("Reloading the coordinator state: {}", operationError.message());
+            events.failed(operationError);
         } else {
             appended(turn, appended.result());
         }
     }
 
-    private void appended(ShardTurn<E> turn, AppendOutcome outcome) {
+    private void appended(DecisionBatch<E> turn, AppendOutcome outcome) {
         if (outcome instanceof AppendOutcome.Appended done) {
             if (isOutdated(done.baseOffset())) {
                 return; // The events are in the log, but after records that the state machine has not seen.
@@ -213,34 +213,34 @@ final class LoadedShard<E> implements ServingShard {
         commit(turn);
     }
 
-    private void answer(ShardTurn<E> turn) {
-        for (Answer<?> answer : turn.answers()) {
-            if (turn.hasEvents() || !((PendingReply<?>) answer.to()).needsLatest()) {
-                release(answer);
+    private void answer(DecisionBatch<E> turn) {
+        for (CommandResponse<?> commandResponse : turn.answers()) {
+            if (turn.hasEvents() || !((PendingReply<?>) commandResponse.to()).needsLatest()) {
+                release(commandResponse);
             } else {
-                held.add(answer);
+                held.add(commandResponse);
             }
         }
         held.check();
     }
 
-    private Future<Optional<Refusal>> checkTerm() {
+    private Future<Optional<OperationError>> checkTerm() {
         return events.doubt(deadlineNanos());
     }
 
-    private <R> void releaseUnless(Answer<R> answer, Optional<Refusal> doubt) {
+    private <R> void releaseUnless(CommandResponse<R> commandResponse, Optional<OperationError> doubt) {
         if (doubt.isEmpty()) {
-            release(answer);
+            release(commandResponse);
         } else {
-            Refusal refusal = ShardRefusals.unconfirmed(partition.topicPartition(), doubt.get());
-            release(new Answer<>(answer.to(), new Outcome.Refused<>(refusal)));
+            OperationError operationError = ShardErrors.unconfirmed(partition.topicPartition(), doubt.get());
+            release(new CommandResponse<>(commandResponse.to(), new Outcome.Refused<>(operationError)));
         }
     }
 
-    private <R> void release(Answer<R> answer) {
-        PendingReply<R> reply = (PendingReply<R>) answer.to();
+    private <R> void release(CommandResponse<R> commandResponse) {
+        PendingReply<R> reply = (PendingReply<R>) commandResponse.to();
         open.remove(reply);
-        reply.complete(answer.outcome());
+        reply.complete(commandResponse.outcome());
     }
 
     @Override
@@ -269,10 +269,10 @@ final class LoadedShard<E> implements ServingShard {
     }
 
     /** Stops serving. Pending commands fail, and the results of in-flight work are ignored. */
-    void drop(Refusal refusal) {
+    void drop(OperationError operationError) {
         dropped = true;
         machine.unloaded();
-        open.forEach(reply -> reply.refuse(refusal));
+        open.forEach(reply -> reply.refuse(operationError));
         open.clear();
     }
 }

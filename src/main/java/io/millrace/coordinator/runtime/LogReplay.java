@@ -28,7 +28,7 @@ final class LogReplay<E> {
     private final EventCodec<E> codec;
     private final int sliceBytes;
 
-    private final PassedOver passedOver;
+    private final SkippedRecords skippedRecords;
 
     private long nextOffset;
     private long events;
@@ -38,7 +38,7 @@ final class LogReplay<E> {
         this.end = end;
         this.codec = codec;
         this.sliceBytes = sliceBytes;
-        this.passedOver = new PassedOver(log.topicPartition());
+        this.skippedRecords = new SkippedRecords(log.topicPartition());
         this.nextOffset = log.logStartOffset();
     }
 
@@ -51,8 +51,8 @@ final class LogReplay<E> {
         return events;
     }
 
-    PassedOver passedOver() {
-        return passedOver;
+    SkippedRecords passedOver() {
+        return skippedRecords;
     }
 
     boolean done() {
@@ -141,11 +141,11 @@ final class LogReplay<E> {
         try {
             Optional<E> event = decode(batch, key, value);
             if (value != null && !batch.isControl()) {
-                codec.missed(key).ifPresent(passedOver::note);
+                codec.missed(key).ifPresent(skippedRecords::note);
             }
             return event;
         } catch (IllegalArgumentException unreadable) {
-            passedOver.noteUnreadable(offset, unreadable);
+            skippedRecords.noteUnreadable(offset, unreadable);
             return Optional.empty();
         }
     }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.runtime;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.ReplyToken;
 import io.vertx.core.Future;
@@ -40,7 +40,7 @@ final class PendingReply<R> implements ReplyToken<R> {
         promise.tryComplete(outcome);
     }
 
-    void refuse(Refusal refusal) {
-        promise.tryComplete(new Outcome.Refused<>(refusal));
+    void refuse(OperationError operationError) {
+        promise.tryComplete(new Outcome.Refused<>(operationError));
     }
 }

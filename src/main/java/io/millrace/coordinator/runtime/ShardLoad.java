@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.record.CorruptRecordException;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -29,7 +29,7 @@ final class ShardLoad<E> {
     private final CoordinatorKind<E> kind;
     private final TopicPartition shard;
     private final Leadership leadership;
-    private final PartitionDirectory partitions;
+    private final HostedPartitions partitions;
     private final Vertx vertx;
     private final Context context;
     private final Clock clock;
@@ -52,7 +52,7 @@ final class ShardLoad<E> {
             CoordinatorKind<E> kind,
             TopicPartition shard,
             Leadership leadership,
-            PartitionDirectory partitions,
+            HostedPartitions partitions,
             Vertx vertx,
             Context context,
             Clock clock,
@@ -75,9 +75,8 @@ final class ShardLoad<E> {
         Optional<HostedPartition> open =
                 partitions.find(leadership.topicId(), shard.partition()).filter(this::servesThisTerm);
         if (open.isEmpty()) {
-            beginIn(
-                    RETRY_MS); // The partition is not open yet or has a different leader epoch. A metadata image will
-                               // follow.
+            beginIn(RETRY_MS); // The partition is not open yet or has a different leader epoch. A metadata image will
+            // follow.
             return;
         }
         HostedPartition partition = open.get();

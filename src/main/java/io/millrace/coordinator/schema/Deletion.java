@@ -1,9 +1,9 @@
 package io.millrace.coordinator.schema;
 
-import io.millrace.coordinator.Turn;
-import io.millrace.coordinator.schema.Ruling.Denied;
-import io.millrace.coordinator.schema.Ruling.Fault;
-import io.millrace.coordinator.schema.Ruling.Granted;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.schema.RegistryResult.Denied;
+import io.millrace.coordinator.schema.RegistryResult.Fault;
+import io.millrace.coordinator.schema.RegistryResult.Granted;
 import io.millrace.coordinator.schema.SchemaCatalog.Referent;
 import io.millrace.coordinator.schema.SchemaCommand.DeleteContext;
 import io.millrace.coordinator.schema.SchemaCommand.DeleteSubject;
@@ -20,7 +20,7 @@ final class Deletion {
         this.catalog = catalog;
     }
 
-    Ruling<Integer> delete(Turn<SchemaEvent> turn, DeleteVersion command) {
+    RegistryResult<Integer> delete(DecisionBuilder<SchemaEvent> decisionBuilder, DeleteVersion command) {
         SubjectName subject = command.subject();
         SchemaContent content = command.content();
         boolean permanent = content == null;
@@ -33,14 +33,15 @@ final class Deletion {
         return this.<Integer>locked(subject)
                 .or(() -> stateComplaint(version, permanent))
                 .or(() -> referenced(version, permanent, false))
-                .<Ruling<Integer>>map(denied -> denied)
+                .<RegistryResult<Integer>>map(denied -> denied)
                 .orElseGet(() -> {
                     if (content == null) {
-                        remove(turn, subject, List.of(version));
+                        remove(decisionBuilder, subject, List.of(version));
                     } else {
-                        turn.emit(new SchemaEvent.Written(subject, version.version(), version.id(), content, true));
+                        decisionBuilder.emit(
+                                new SchemaEvent.Written(subject, version.version(), version.id(), content, true));
                         if (catalog.versions(subject).latest().isEmpty()) {
-                            SettingChanges.clear(turn, catalog, subject);
+                            SettingChanges.clear(decisionBuilder, catalog, subject);
                         }
                     }
                     return new Granted<>(version.version());
@@ -62,7 +63,7 @@ final class Deletion {
                                 name + " was soft-deleted. Set permanent=true to delete it permanently."));
     }
 
-    Ruling<List<Integer>> delete(Turn<SchemaEvent> turn, DeleteSubject command) {
+    RegistryResult<List<Integer>> delete(DecisionBuilder<SchemaEvent> decisionBuilder, DeleteSubject command) {
         SubjectName subject = command.subject();
         SubjectVersions versions = catalog.versions(subject);
         List<SchemaVersion> concerned = versions.all(command.permanent());
@@ -71,14 +72,14 @@ final class Deletion {
                 .or(() -> concerned.stream()
                         .flatMap(version -> this.<List<Integer>>referenced(version, command.permanent(), true).stream())
                         .findFirst())
-                .<Ruling<List<Integer>>>map(denied -> denied)
+                .<RegistryResult<List<Integer>>>map(denied -> denied)
                 .orElseGet(() -> {
                     if (command.permanent()) {
-                        remove(turn, subject, concerned);
+                        remove(decisionBuilder, subject, concerned);
                     } else {
                         int last = concerned.get(concerned.size() - 1).version();
-                        turn.emit(new SchemaEvent.SubjectHidden(subject, last));
-                        SettingChanges.clear(turn, catalog, subject);
+                        decisionBuilder.emit(new SchemaEvent.SubjectHidden(subject, last));
+                        SettingChanges.clear(decisionBuilder, catalog, subject);
                     }
                     return new Granted<>(
                             concerned.stream().map(SchemaVersion::version).toList());
@@ -105,7 +106,7 @@ final class Deletion {
                                         + " was soft-deleted. Set permanent=true to delete it permanently."));
     }
 
-    Ruling<Boolean> delete(Turn<SchemaEvent> turn, DeleteContext command) {
+    RegistryResult<Boolean> delete(DecisionBuilder<SchemaEvent> decisionBuilder, DeleteContext command) {
         SubjectName scope = new SubjectName(command.context(), "");
         if (!catalog.subjects(scope, true).isEmpty()) {
             return new Denied<>(
@@ -114,7 +115,7 @@ final class Deletion {
         }
         boolean known = !command.context().equals(SubjectName.DEFAULT_CONTEXT) && catalog.hasContext(command.context());
         if (known) {
-            turn.emit(new SchemaEvent.ContextKnown(command.context(), false));
+            decisionBuilder.emit(new SchemaEvent.ContextKnown(command.context(), false));
         }
         return new Granted<>(known);
     }
@@ -152,25 +153,26 @@ final class Deletion {
     }
 
     /** Writes a tombstone for every record of a version. */
-    static void remove(Turn<SchemaEvent> turn, SchemaVersion version) {
-        turn.emit(new SchemaEvent.Removed(version.subject(), version.version()));
-        version.oddKeys().forEach(key -> turn.emit(new SchemaEvent.OddKeyRemoved(key)));
+    static void remove(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaVersion version) {
+        decisionBuilder.emit(new SchemaEvent.Removed(version.subject(), version.version()));
+        version.oddKeys().forEach(key -> decisionBuilder.emit(new SchemaEvent.OddKeyRemoved(key)));
     }
 
     /**
      * Removes versions, and the configs of a subject that has none left. Records the highest ID if it is among those
      * removed.
      */
-    private void remove(Turn<SchemaEvent> turn, SubjectName subject, List<SchemaVersion> versions) {
+    private void remove(
+            DecisionBuilder<SchemaEvent> decisionBuilder, SubjectName subject, List<SchemaVersion> versions) {
         int highest = catalog.highestId(subject.context());
         if (versions.stream().anyMatch(version -> version.id() == highest)) {
-            turn.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
+            decisionBuilder.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
         }
         for (int index = versions.size() - 1; index >= 0; index--) {
-            remove(turn, versions.get(index));
+            remove(decisionBuilder, versions.get(index));
         }
         if (catalog.versions(subject).isEmpty()) {
-            SettingChanges.clear(turn, catalog, subject);
+            SettingChanges.clear(decisionBuilder, catalog, subject);
         }
     }
 }

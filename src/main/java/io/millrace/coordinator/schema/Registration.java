@@ -1,10 +1,10 @@
 package io.millrace.coordinator.schema;
 
 import io.millrace.common.memory.HeapAccount;
-import io.millrace.coordinator.Turn;
-import io.millrace.coordinator.schema.Ruling.Denied;
-import io.millrace.coordinator.schema.Ruling.Fault;
-import io.millrace.coordinator.schema.Ruling.Granted;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.schema.RegistryResult.Denied;
+import io.millrace.coordinator.schema.RegistryResult.Fault;
+import io.millrace.coordinator.schema.RegistryResult.Granted;
 import io.millrace.coordinator.schema.SchemaCommand.Register;
 import io.millrace.coordinator.schema.SchemaCommand.Registered;
 import java.util.List;
@@ -26,7 +26,7 @@ final class Registration {
         this.catalog = catalog;
     }
 
-    Ruling<Registered> register(Turn<SchemaEvent> turn, Register command) {
+    RegistryResult<Registered> register(DecisionBuilder<SchemaEvent> decisionBuilder, Register command) {
         SubjectName subject = command.subject();
         SubjectVersions versions = catalog.versions(subject);
         ContentKey content = ContentKey.of(subject, command.content());
@@ -41,8 +41,8 @@ final class Registration {
                 .or(() -> mode.takesIds() ? versionComplaint(command, versions) : complaint(command, versions))
                 .or(() -> idComplaint(command, content))
                 .or(() -> missingReference(command))
-                .<Ruling<Registered>>map(denied -> denied)
-                .orElseGet(() -> write(turn, command, versions, content));
+                .<RegistryResult<Registered>>map(denied -> denied)
+                .orElseGet(() -> write(decisionBuilder, command, versions, content));
     }
 
     private static boolean isWanted(int wanted, int found) {
@@ -143,8 +143,11 @@ final class Registration {
         return Optional.of(new Denied<>(fault, message));
     }
 
-    private Ruling<Registered> write(
-            Turn<SchemaEvent> turn, Register command, SubjectVersions versions, ContentKey content) {
+    private RegistryResult<Registered> write(
+            DecisionBuilder<SchemaEvent> decisionBuilder,
+            Register command,
+            SubjectVersions versions,
+            ContentKey content) {
         SubjectName subject = command.subject();
         Integer known = catalog.idOf(content);
         int id = command.id() != SchemaCommand.ANY
@@ -163,10 +166,10 @@ final class Registration {
             return new Denied<>(Fault.NOT_PERMITTED, heap.reject("register a schema under subject " + subject));
         }
         if (!catalog.hasContext(subject.context())) {
-            turn.emit(new SchemaEvent.ContextKnown(subject.context(), true));
+            decisionBuilder.emit(new SchemaEvent.ContextKnown(subject.context(), true));
         }
-        replaced(versions, id, version).forEach(old -> Deletion.remove(turn, old));
-        turn.emit(written);
+        replaced(versions, id, version).forEach(old -> Deletion.remove(decisionBuilder, old));
+        decisionBuilder.emit(written);
         return new Granted<>(new Registered(id, version));
     }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A request to the schema registry. Immutable by convention: the maps must not be modified. */
-public sealed interface SchemaCommand<T> extends Command<Ruling<T>> {
+public sealed interface SchemaCommand<T> extends Command<RegistryResult<T>> {
     /** Lets the registry assign the ID or version. */
     int ANY = 0;
 

@@ -4,9 +4,9 @@ import io.millrace.common.memory.HeapAccount;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
-import io.millrace.coordinator.Turn;
 
 /**
  * The coordinator of {@code _schemas}, and the only component that assigns IDs and versions. Schemas are parsed and
@@ -40,33 +40,33 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
 
     @Override
     public <R> Decision<SchemaEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
-        Turn<SchemaEvent> turn = new Turn<>(nowMs, this::apply);
-        turn.answer(replyTo, answer(turn, command));
-        return turn.decision();
+        DecisionBuilder<SchemaEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        decisionBuilder.answer(replyTo, answer(decisionBuilder, command));
+        return decisionBuilder.decision();
     }
 
     @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
-    private <R> R answer(Turn<SchemaEvent> turn, Command<R> command) {
-        return (R) rule(turn, (SchemaCommand<?>) command);
+    private <R> R answer(DecisionBuilder<SchemaEvent> decisionBuilder, Command<R> command) {
+        return (R) rule(decisionBuilder, (SchemaCommand<?>) command);
     }
 
-    private Ruling<?> rule(Turn<SchemaEvent> turn, SchemaCommand<?> command) {
+    private RegistryResult<?> rule(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCommand<?> command) {
         if (command instanceof SchemaCommand.Register register) {
-            return registration.register(turn, register);
+            return registration.register(decisionBuilder, register);
         } else if (command instanceof SchemaCommand.DeleteVersion delete) {
-            return deletion.delete(turn, delete);
+            return deletion.delete(decisionBuilder, delete);
         } else if (command instanceof SchemaCommand.DeleteSubject delete) {
-            return deletion.delete(turn, delete);
+            return deletion.delete(decisionBuilder, delete);
         } else if (command instanceof SchemaCommand.DeleteContext delete) {
-            return deletion.delete(turn, delete);
+            return deletion.delete(decisionBuilder, delete);
         } else if (command instanceof SchemaCommand.Configure configure) {
-            return changes.configure(turn, configure);
+            return changes.configure(decisionBuilder, configure);
         } else if (command instanceof SchemaCommand.ForgetConfig forget) {
-            return changes.forget(turn, forget);
+            return changes.forget(decisionBuilder, forget);
         } else if (command instanceof SchemaCommand.SetMode set) {
-            return changes.setMode(turn, set);
+            return changes.setMode(decisionBuilder, set);
         }
-        return changes.forget(turn, (SchemaCommand.ForgetMode) command);
+        return changes.forget(decisionBuilder, (SchemaCommand.ForgetMode) command);
     }
 
     @Override
@@ -81,8 +81,8 @@ public final class SchemaRegistry implements Coordinator<SchemaEvent> {
 
     @Override
     public Decision<SchemaEvent> loaded(long nowMs) {
-        Turn<SchemaEvent> turn = new Turn<>(nowMs, this::apply);
-        SettingChanges.sweep(turn, catalog);
-        return turn.decision();
+        DecisionBuilder<SchemaEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        SettingChanges.sweep(decisionBuilder, catalog);
+        return decisionBuilder.decision();
     }
 }

@@ -1,10 +1,10 @@
 package io.millrace.coordinator.schema;
 
 import io.millrace.common.memory.HeapAccount;
-import io.millrace.coordinator.Turn;
-import io.millrace.coordinator.schema.Ruling.Denied;
-import io.millrace.coordinator.schema.Ruling.Fault;
-import io.millrace.coordinator.schema.Ruling.Granted;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.schema.RegistryResult.Denied;
+import io.millrace.coordinator.schema.RegistryResult.Fault;
+import io.millrace.coordinator.schema.RegistryResult.Granted;
 import io.millrace.coordinator.schema.SchemaCommand.Configure;
 import io.millrace.coordinator.schema.SchemaCommand.ForgetConfig;
 import io.millrace.coordinator.schema.SchemaCommand.ForgetMode;
@@ -30,7 +30,8 @@ final class SettingChanges {
         this.catalog = catalog;
     }
 
-    Ruling<Map<String, @Nullable Object>> configure(Turn<SchemaEvent> turn, Configure command) {
+    RegistryResult<Map<String, @Nullable Object>> configure(
+            DecisionBuilder<SchemaEvent> decisionBuilder, Configure command) {
         RegistryMode mode = catalog.settings().modeInForce(command.subject());
         if (mode.isReadOnly()) {
             return new Denied<>(Fault.NOT_PERMITTED, Registration.readOnly(command.subject(), mode));
@@ -47,7 +48,7 @@ final class SettingChanges {
         if (!admits(command.subject(), catalog.settings().config(command.subject()), settings)) {
             return new Denied<>(Fault.NOT_PERMITTED, heap.reject("configure subject " + command.subject()));
         }
-        turn.emit(new SchemaEvent.Configured(command.subject(), settings));
+        decisionBuilder.emit(new SchemaEvent.Configured(command.subject(), settings));
         return new Granted<>(settings);
     }
 
@@ -57,22 +58,23 @@ final class SettingChanges {
     }
 
     /** Removes the records of deleted configs and modes whose keys differ from those of their tombstones. */
-    static void sweep(Turn<SchemaEvent> turn, SchemaCatalog catalog) {
-        catalog.settings().staleKeys().forEach(key -> turn.emit(new SchemaEvent.OddKeyRemoved(key)));
+    static void sweep(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCatalog catalog) {
+        catalog.settings().staleKeys().forEach(key -> decisionBuilder.emit(new SchemaEvent.OddKeyRemoved(key)));
     }
 
     /** Deletes the config and mode of a deleted subject. */
-    static void clear(Turn<SchemaEvent> turn, SchemaCatalog catalog, SubjectName subject) {
+    static void clear(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCatalog catalog, SubjectName subject) {
         if (catalog.settings().mode(subject).isPresent()) {
-            turn.emit(new SchemaEvent.ModeSet(subject, null));
+            decisionBuilder.emit(new SchemaEvent.ModeSet(subject, null));
         }
         if (catalog.settings().config(subject).isPresent()) {
-            turn.emit(new SchemaEvent.Configured(subject, null));
+            decisionBuilder.emit(new SchemaEvent.Configured(subject, null));
         }
-        sweep(turn, catalog);
+        sweep(decisionBuilder, catalog);
     }
 
-    Ruling<Map<String, @Nullable Object>> forget(Turn<SchemaEvent> turn, ForgetConfig command) {
+    RegistryResult<Map<String, @Nullable Object>> forget(
+            DecisionBuilder<SchemaEvent> decisionBuilder, ForgetConfig command) {
         SubjectName subject = command.subject();
         RegistryMode mode = catalog.settings().modeInForce(subject);
         if (mode.isReadOnly()) {
@@ -85,13 +87,14 @@ final class SettingChanges {
                     "Subject " + subject + " does not have subject-level compatibility configured.");
         }
         if (before.isPresent()) {
-            turn.emit(new SchemaEvent.Configured(subject, subject.equals(SubjectName.REGISTRY) ? Map.of() : null));
-            sweep(turn, catalog);
+            decisionBuilder.emit(
+                    new SchemaEvent.Configured(subject, subject.equals(SubjectName.REGISTRY) ? Map.of() : null));
+            sweep(decisionBuilder, catalog);
         }
         return new Granted<>(before.orElse(Map.of()));
     }
 
-    Ruling<RegistryMode> setMode(Turn<SchemaEvent> turn, SetMode command) {
+    RegistryResult<RegistryMode> setMode(DecisionBuilder<SchemaEvent> decisionBuilder, SetMode command) {
         SubjectName subject = command.subject();
         if (!subject.equals(SubjectName.REGISTRY)
                 && !admits(subject, catalog.settings().mode(subject), command.mode())) {
@@ -110,25 +113,25 @@ final class SettingChanges {
                                 + " in total, including " + there.get(0) + "). Delete them first, or set force=true.");
             }
             if (!catalog.subjects(scope, true).isEmpty()) {
-                turn.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
-                clear(turn, scope);
-                turn.emit(new SchemaEvent.SubjectCleared(subject));
+                decisionBuilder.emit(new SchemaEvent.IdsGiven(catalog.highestIds()));
+                clear(decisionBuilder, scope);
+                decisionBuilder.emit(new SchemaEvent.SubjectCleared(subject));
             }
         }
-        turn.emit(new SchemaEvent.ModeSet(subject, command.mode()));
+        decisionBuilder.emit(new SchemaEvent.ModeSet(subject, command.mode()));
         return new Granted<>(command.mode());
     }
 
     /** Soft-deleted versions would conflict with imported versions, which bring their own numbers. */
-    private void clear(Turn<SchemaEvent> turn, SubjectName scope) {
+    private void clear(DecisionBuilder<SchemaEvent> decisionBuilder, SubjectName scope) {
         for (SubjectName subject : catalog.subjects(scope, true)) {
             for (SchemaVersion version : catalog.versions(subject).all(true)) {
-                Deletion.remove(turn, version);
+                Deletion.remove(decisionBuilder, version);
             }
         }
     }
 
-    Ruling<RegistryMode> forget(Turn<SchemaEvent> turn, ForgetMode command) {
+    RegistryResult<RegistryMode> forget(DecisionBuilder<SchemaEvent> decisionBuilder, ForgetMode command) {
         SubjectName subject = command.subject();
         Optional<RegistryMode> before = catalog.settings().mode(subject);
         if (before.isEmpty() && !subject.isContext()) {
@@ -136,15 +139,15 @@ final class SettingChanges {
                     Fault.NO_MODE, "Subject " + subject + " does not have a subject-level mode configured.");
         }
         if (before.isPresent()) {
-            turn.emit(new SchemaEvent.ModeSet(
+            decisionBuilder.emit(new SchemaEvent.ModeSet(
                     subject, subject.equals(SubjectName.REGISTRY) ? RegistryMode.READWRITE : null));
         }
         if (command.recursive() && subject.isContext()) {
             catalog.settings().withMode().stream()
                     .filter(other -> !other.isContext() && other.context().equals(subject.context()))
-                    .forEach(other -> turn.emit(new SchemaEvent.ModeSet(other, null)));
+                    .forEach(other -> decisionBuilder.emit(new SchemaEvent.ModeSet(other, null)));
         }
-        sweep(turn, catalog);
+        sweep(decisionBuilder, catalog);
         return new Granted<>(before.orElse(RegistryMode.READWRITE));
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.share;
 
+import io.millrace.coordinator.share.AcquireRequest.Batch;
 import io.millrace.coordinator.share.OffsetRuns.Run;
-import io.millrace.coordinator.share.ShareClaim.Batch;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,7 @@ final class Acquisition {
     private static final int NOT_ISOLATED = -1;
 
     private final SharePartition partition;
-    private final ShareClaim claim;
+    private final AcquireRequest claim;
     private final long nowMs;
     private final List<AcquiredRun> acquired = new ArrayList<>();
 
@@ -31,7 +31,7 @@ final class Acquisition {
     private boolean mayExtend;
     private boolean over;
 
-    Acquisition(SharePartition partition, ShareClaim claim, long nowMs) {
+    Acquisition(SharePartition partition, AcquireRequest claim, long nowMs) {
         this.partition = partition;
         this.claim = claim;
         this.nowMs = nowMs;

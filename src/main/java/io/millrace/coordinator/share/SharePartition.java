@@ -1,7 +1,7 @@
 package io.millrace.coordinator.share;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.share.OffsetRuns.Run;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class SharePartition {
     }
 
     /** Acquires the available records among those read for a consumer. */
-    public List<AcquiredRun> acquire(ShareClaim claim, long nowMs) {
+    public List<AcquiredRun> acquire(AcquireRequest claim, long nowMs) {
         return new Acquisition(this, claim, nowMs).run();
     }
 
@@ -113,9 +113,9 @@ public final class SharePartition {
     }
 
     /** Applies a member's acknowledgments atomically. On error, none is applied. */
-    public Optional<Refusal> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
+    public Optional<OperationError> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
         for (Acknowledgement each : said) {
-            Optional<Refusal> refusal = admit(memberId, each);
+            Optional<OperationError> refusal = admit(memberId, each);
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -129,19 +129,19 @@ public final class SharePartition {
         return Optional.empty();
     }
 
-    private Optional<Refusal> admit(String memberId, Acknowledgement said) {
+    private Optional<OperationError> admit(String memberId, Acknowledgement said) {
         if (said.last() < startOffset()) {
             return Optional.empty(); // Already completed, by retention or by another consumer.
         }
         if (said.last() >= endOffset()) {
-            return Optional.of(new Refusal(
+            return Optional.of(new OperationError(
                     Reason.INVALID_REQUEST,
                     "Offset " + said.last() + " was never delivered to this group. The share partition's end offset is "
                             + endOffset() + "."));
         }
         for (Run<Delivery> run : records.within(said.first(), said.last())) {
             if (!run.value().belongsTo(memberId)) {
-                return Optional.of(new Refusal(
+                return Optional.of(new OperationError(
                         Reason.INVALID_RECORD_STATE,
                         "Offset " + run.first() + " is not acquired by member " + memberId
                                 + ". Its acquisition lock may have expired."));
@@ -157,7 +157,7 @@ public final class SharePartition {
             case RENEW -> lock(run, delivery.count(), delivery.memberId(), nowMs);
             case ACCEPT -> records.settle(run.first(), run.last(), RecordState.ACKNOWLEDGED, delivery.count());
             case GAP -> records.settle(run.first(), run.last(), RecordState.ARCHIVED, delivery.count());
-            case REJECT -> giveUp(run, new Farewell(true, delivery.memberId(), said.error()));
+            case REJECT -> giveUp(run, new DeliveryFailure(true, delivery.memberId(), said.error()));
             case RELEASE -> {
                 boolean asConfigured = said.restMs() == Acknowledgement.AS_CONFIGURED;
                 long restMs = asConfigured ? limits.backoff().afterMs(delivery.count()) : said.restMs();
@@ -170,13 +170,13 @@ public final class SharePartition {
     private void giveBack(Run<Delivery> run, long dueMs, long nowMs) {
         Delivery delivery = run.value();
         if (delivery.count() >= limits.maxDeliveries()) {
-            giveUp(run, new Farewell(false, delivery.memberId(), ""));
+            giveUp(run, new DeliveryFailure(false, delivery.memberId(), ""));
             return;
         }
         records.giveBack(run, delivery.count(), dueMs > nowMs ? dueMs : 0);
     }
 
-    private void giveUp(Run<Delivery> run, Farewell why) {
+    private void giveUp(Run<Delivery> run, DeliveryFailure why) {
         if (limits.deadLetters()) {
             records.giveUp(run, why);
         } else {
@@ -186,7 +186,7 @@ public final class SharePartition {
     }
 
     /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
-    public Optional<GivenUpRun> givenUp() {
+    public Optional<ArchivingRun> givenUp() {
         return records.givenUp();
     }
 
@@ -337,8 +337,8 @@ public final class SharePartition {
     }
 
     /** Returns the current statistics. */
-    public ShareCensus census() {
-        return ShareCensus.of(records);
+    public SharePartitionStats census() {
+        return SharePartitionStats.of(records);
     }
 
     /** Returns all runs, for comparing two instances. */

@@ -22,7 +22,7 @@ final class ShareRecords {
     private final OffsetRuns<Delivery> runs = new OffsetRuns<>();
     private final ShareLocks locks = new ShareLocks();
     private final ShareLocks rests = new ShareLocks();
-    private final Farewells farewells = new Farewells();
+    private final DeliveryFailures deliveryFailures = new DeliveryFailures();
     /** The redrive counts of records. Not persisted. */
     private final OffsetRuns<Integer> redrives = new OffsetRuns<>();
 
@@ -45,7 +45,7 @@ final class ShareRecords {
         for (Run<Delivery> run : runs.inOrder()) {
             if (run.value().state() == RecordState.ARCHIVING) {
                 boolean rejected = run.value().count() < maxDeliveries;
-                farewells.put(run.first(), run.last(), new Farewell(rejected, "", ""));
+                deliveryFailures.put(run.first(), run.last(), new DeliveryFailure(rejected, "", ""));
             }
         }
         advance();
@@ -149,14 +149,14 @@ final class ShareRecords {
     }
 
     /** Marks a run to be archived once it has been written to the DLQ. */
-    void giveUp(Run<Delivery> run, Farewell why) {
+    void giveUp(Run<Delivery> run, DeliveryFailure why) {
         settle(run.first(), run.last(), RecordState.ARCHIVING, run.value().count());
-        farewells.put(run.first(), run.last(), why);
+        deliveryFailures.put(run.first(), run.last(), why);
     }
 
     /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
-    Optional<GivenUpRun> givenUp() {
-        return farewells.first().map(why -> {
+    Optional<ArchivingRun> givenUp() {
+        return deliveryFailures.first().map(why -> {
             Run<Delivery> run = runs.within(why.first(), why.last()).get(0);
             long last = run.last();
             int before = 0;
@@ -166,7 +166,7 @@ final class ShareRecords {
                 last = here ? known.last() : known.first() - 1;
                 break;
             }
-            return new GivenUpRun(run.first(), last, run.value().count(), why.value(), before);
+            return new ArchivingRun(run.first(), last, run.value().count(), why.value(), before);
         });
     }
 
@@ -189,7 +189,7 @@ final class ShareRecords {
 
     /** Takes the runs in a range that are waiting for the DLQ. The caller must set their new state immediately. */
     List<Run<Delivery>> takeGivenUp(long first, long last) {
-        farewells.remove(first, last);
+        deliveryFailures.remove(first, last);
         return within(first, last).stream()
                 .filter(run -> run.value().state() == RecordState.ARCHIVING)
                 .toList();
@@ -230,7 +230,7 @@ final class ShareRecords {
     void cutFrom(long offset) {
         stopClocks(offset, endOffset - 1);
         runs.remove(offset, endOffset - 1);
-        farewells.remove(offset, endOffset - 1);
+        deliveryFailures.remove(offset, endOffset - 1);
         changes.removeIf(change -> change.first() >= offset);
         changes.add(new StoredRun(offset, endOffset - 1, RecordState.AVAILABLE, 0));
         endOffset = offset;
@@ -241,7 +241,7 @@ final class ShareRecords {
     void cutBelow(long offset) {
         stopClocks(startOffset, offset - 1);
         runs.removeBelow(offset);
-        farewells.removeBelow(offset);
+        deliveryFailures.removeBelow(offset);
         startOffset = offset;
         endOffset = Math.max(endOffset, offset);
         advance();

@@ -2,7 +2,7 @@ package io.millrace.coordinator.share;
 
 import java.util.List;
 
-/** The state of one share partition as built from its snapshot and update records. Owned by {@link ShareStates}. */
+/** The state of one share partition as built from its snapshot and update records. Owned by {@link ShareCoordinator}. */
 final class StoredShare {
     private final OffsetRuns<Settled> runs = new OffsetRuns<>();
     private int snapshotNumber;

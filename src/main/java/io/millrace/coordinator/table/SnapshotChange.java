@@ -1,7 +1,7 @@
 package io.millrace.coordinator.table;
 
 import io.millrace.common.TopicId;
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.table.DataFile;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.OffsetRange;
@@ -93,18 +93,19 @@ final class SnapshotChange {
     }
 
     /** Emits the snapshot, unless nothing changes. */
-    void emit(Turn<TableEvent> turn, long timestampMs) {
+    void emit(DecisionBuilder<TableEvent> decisionBuilder, long timestampMs) {
         if (added.isEmpty() && removed.isEmpty()) {
             return;
         }
         List<TableFile> files = List.copyOf(added.values());
         String uuid = version.uuid();
-        removed.forEach(
-                file -> turn.emit(new TableEvent.FileSet(uuid, file.file().name(), file.removedBy(sequence))));
-        files.forEach(file -> turn.emit(new TableEvent.FileSet(uuid, file.file().name(), file)));
+        removed.forEach(file ->
+                decisionBuilder.emit(new TableEvent.FileSet(uuid, file.file().name(), file.removedBy(sequence))));
+        files.forEach(file ->
+                decisionBuilder.emit(new TableEvent.FileSet(uuid, file.file().name(), file)));
         Operation operation = operation(files);
         Map<String, String> summary = SnapshotSummary.of(version, files, removed, topic, ranges);
-        turn.emit(new TableEvent.SnapshotSet(
+        decisionBuilder.emit(new TableEvent.SnapshotSet(
                 uuid,
                 sequence,
                 new TableSnapshot(sequence, timestamp(operation, timestampMs), operation, schemaId, summary, 0)));

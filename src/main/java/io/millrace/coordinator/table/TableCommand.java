@@ -104,7 +104,8 @@ public sealed interface TableCommand<R> extends Command<R> {
      *
      * @param retentionMs the age at which rows are deleted, in whole files; -1 to keep them
      */
-    record Tidy(TopicId topic, Upkeep upkeep, long retentionMs) implements TableCommand<Outcome<TopicTable>> {}
+    record Tidy(TopicId topic, SnapshotRetention upkeep, long retentionMs)
+            implements TableCommand<Outcome<TopicTable>> {}
 
     /** Drops the tables of a topic. */
     record Drop(TopicId topic) implements TableCommand<Outcome<TopicTable>> {}

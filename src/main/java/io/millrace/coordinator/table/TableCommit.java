@@ -1,6 +1,6 @@
 package io.millrace.coordinator.table;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.table.TableCommand.Append;
 import io.millrace.coordinator.table.TableCommand.Content;
 import io.millrace.coordinator.table.TableCommand.Replace;
@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 
 /** Emits the events of one commit to a topic's tables. Confined to one decision. */
 final class TableCommit {
-    private final Turn<TableEvent> turn;
+    private final DecisionBuilder<TableEvent> decisionBuilder;
     private final TopicTable table;
 
-    TableCommit(Turn<TableEvent> turn, TopicTable table) {
-        this.turn = turn;
+    TableCommit(DecisionBuilder<TableEvent> decisionBuilder, TopicTable table) {
+        this.decisionBuilder = decisionBuilder;
         this.table = table;
     }
 
@@ -51,10 +51,10 @@ final class TableCommit {
             return outdated;
         }
         write(append.content(), append.ranges(), Set.of(), Set.of(), append.timestampMs());
-        turn.emit(new TableEvent.TopicSet(
+        decisionBuilder.emit(new TableEvent.TopicSet(
                 table.topic(),
-                head.losing(lost, ends, turn.nowMs())
-                        .endingAt(ends, turn.nowMs())
+                head.losing(lost, ends, decisionBuilder.nowMs())
+                        .endingAt(ends, decisionBuilder.nowMs())
                         .using(append.content().schemas())));
         return Optional.empty();
     }
@@ -74,7 +74,8 @@ final class TableCommit {
             }
         }
         if (!ends.equals(head.ends())) {
-            turn.emit(new TableEvent.TopicSet(table.topic(), head.losing(lost, ends, turn.nowMs())));
+            decisionBuilder.emit(
+                    new TableEvent.TopicSet(table.topic(), head.losing(lost, ends, decisionBuilder.nowMs())));
         }
     }
 
@@ -90,7 +91,7 @@ final class TableCommit {
     private void use(Set<String> schemas) {
         TableHead head = table.head().using(schemas);
         if (!head.equals(table.head())) {
-            turn.emit(new TableEvent.TopicSet(table.topic(), head));
+            decisionBuilder.emit(new TableEvent.TopicSet(table.topic(), head));
         }
     }
 
@@ -102,7 +103,7 @@ final class TableCommit {
         }
         Optional<String> outdated = outdated(replace.basis(), replace.content());
         if (outdated.isEmpty()) {
-            write(replace.content(), replace.ranges(), replace.rows(), replace.rejected(), turn.nowMs());
+            write(replace.content(), replace.ranges(), replace.rows(), replace.rejected(), decisionBuilder.nowMs());
             use(replace.content().schemas());
         }
         return outdated;
@@ -137,11 +138,11 @@ final class TableCommit {
                 .remove(oldRows)
                 .add(content.rows(), Map.of())
                 .delete(content.deletes())
-                .emit(turn, timestampMs);
+                .emit(decisionBuilder, timestampMs);
         new SnapshotChange(table.topic(), table.rejected(), TableVersion.FIRST_SCHEMA, ranges)
                 .remove(oldRejected)
                 .add(content.rejected(), content.reasons())
-                .emit(turn, timestampMs);
+                .emit(decisionBuilder, timestampMs);
     }
 
     private int schemaId(TableColumns columns) {
@@ -149,7 +150,7 @@ final class TableCommit {
         if (columns.equals(table.rows().columns())) {
             return last;
         }
-        turn.emit(new TableEvent.ColumnsSet(table.rows().uuid(), last + 1, columns));
+        decisionBuilder.emit(new TableEvent.ColumnsSet(table.rows().uuid(), last + 1, columns));
         return last + 1;
     }
 }

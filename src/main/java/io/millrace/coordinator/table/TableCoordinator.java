@@ -1,14 +1,14 @@
 package io.millrace.coordinator.table;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.table.TableCommand.Append;
 import io.millrace.coordinator.table.TableCommand.Begin;
 import io.millrace.coordinator.table.TableCommand.Drop;
@@ -37,42 +37,42 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     static final int MAX_TABLES = 500;
 
     private final Map<TopicId, TableHead> topics = new HashMap<>();
-    private final Map<String, TableBook> books = new HashMap<>();
+    private final Map<String, TableState> books = new HashMap<>();
 
     @Override
     public <R> Decision<TableEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
-        Turn<TableEvent> turn = new Turn<>(nowMs, this::apply);
-        turn.answer(replyTo, answer(turn, command));
-        return turn.decision();
+        DecisionBuilder<TableEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        decisionBuilder.answer(replyTo, answer(decisionBuilder, command));
+        return decisionBuilder.decision();
     }
 
     @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
-    private <R> R answer(Turn<TableEvent> turn, Command<R> command) {
+    private <R> R answer(DecisionBuilder<TableEvent> decisionBuilder, Command<R> command) {
         if (command instanceof FindTable find) {
             return (R) table(find.topic());
         } else if (command instanceof Begin begin) {
-            return (R) begin(turn, begin);
+            return (R) begin(decisionBuilder, begin);
         } else if (command instanceof Append append) {
-            return (R) changed(turn, append.topic(), commit -> commit.append(append));
+            return (R) changed(decisionBuilder, append.topic(), commit -> commit.append(append));
         } else if (command instanceof Skip skip) {
-            return (R) changed(turn, skip.topic(), commit -> {
+            return (R) changed(decisionBuilder, skip.topic(), commit -> {
                 commit.skip(skip.starts());
                 return Optional.empty();
             });
         } else if (command instanceof Expect expect) {
-            return (R) changed(turn, expect.topic(), commit -> {
+            return (R) changed(decisionBuilder, expect.topic(), commit -> {
                 commit.expect(expect);
                 return Optional.empty();
             });
         } else if (command instanceof Replace replace) {
-            return (R) changed(turn, replace.topic(), commit -> commit.replace(replace));
+            return (R) changed(decisionBuilder, replace.topic(), commit -> commit.replace(replace));
         } else if (command instanceof Tidy tidy) {
-            return (R) changed(turn, tidy.topic(), commit -> {
-                new TableTidying(turn, commit).tidy(tidy);
+            return (R) changed(decisionBuilder, tidy.topic(), commit -> {
+                new TableCleanup(decisionBuilder, commit).tidy(tidy);
                 return Optional.empty();
             });
         } else if (command instanceof Drop drop) {
-            return (R) drop(turn, drop.topic());
+            return (R) drop(decisionBuilder, drop.topic());
         }
         return (R) all();
     }
@@ -90,10 +90,10 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
     }
 
     private TableVersion version(TableHead head, String uuid) {
-        return books.computeIfAbsent(uuid, TableBook::new).version(head.createdMs());
+        return books.computeIfAbsent(uuid, TableState::new).version(head.createdMs());
     }
 
-    private Outcome<TopicTable> begin(Turn<TableEvent> turn, Begin begin) {
+    private Outcome<TopicTable> begin(DecisionBuilder<TableEvent> decisionBuilder, Begin begin) {
         Optional<TableHead> namesake = topics.entrySet().stream()
                 .filter(other -> !other.getKey().equals(begin.topic()))
                 .map(Map.Entry::getValue)
@@ -114,21 +114,23 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                                 + ": its partition of __tables already has the maximum of " + MAX_TABLES
                                 + " tables. Drop tables that are no longer needed: millrace table drop NAME");
             }
-            turn.emit(new TableEvent.TopicSet(
+            decisionBuilder.emit(new TableEvent.TopicSet(
                     begin.topic(),
                     new TableHead(
                             begin.name(),
                             begin.rowsId(),
                             begin.rejectedId(),
-                            turn.nowMs(),
-                            turn.nowMs(),
+                            decisionBuilder.nowMs(),
+                            decisionBuilder.nowMs(),
                             0,
                             0,
                             begin.isLatest(),
                             new TreeMap<>(),
                             Set.of())));
-            turn.emit(new TableEvent.ColumnsSet(begin.rowsId(), TableVersion.FIRST_SCHEMA, TableColumns.FIRST));
-            turn.emit(new TableEvent.ColumnsSet(begin.rejectedId(), TableVersion.FIRST_SCHEMA, TableColumns.REJECTED));
+            decisionBuilder.emit(
+                    new TableEvent.ColumnsSet(begin.rowsId(), TableVersion.FIRST_SCHEMA, TableColumns.FIRST));
+            decisionBuilder.emit(
+                    new TableEvent.ColumnsSet(begin.rejectedId(), TableVersion.FIRST_SCHEMA, TableColumns.REJECTED));
         }
         return Outcome.done(table(begin.topic()).orElseThrow());
     }
@@ -139,18 +141,18 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         Optional<String> to(TableCommit commit);
     }
 
-    private Outcome<TopicTable> changed(Turn<TableEvent> turn, TopicId topic, Change change) {
+    private Outcome<TopicTable> changed(DecisionBuilder<TableEvent> decisionBuilder, TopicId topic, Change change) {
         Optional<TopicTable> table = table(topic);
         if (table.isEmpty()) {
             return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic " + topic + " has no table.");
         }
-        Optional<String> refusal = change.to(new TableCommit(turn, table.get()));
+        Optional<String> refusal = change.to(new TableCommit(decisionBuilder, table.get()));
         return refusal.isPresent()
                 ? Outcome.refused(Reason.INVALID_REQUEST, refusal.get())
                 : Outcome.done(table(topic).orElseThrow());
     }
 
-    private Outcome<TopicTable> drop(Turn<TableEvent> turn, TopicId topic) {
+    private Outcome<TopicTable> drop(DecisionBuilder<TableEvent> decisionBuilder, TopicId topic) {
         Optional<TopicTable> table = table(topic);
         if (table.isEmpty()) {
             return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic " + topic + " has no table.");
@@ -158,13 +160,14 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
         for (TableVersion version : List.of(table.get().rows(), table.get().rejected())) {
             String uuid = version.uuid();
             version.files()
-                    .forEach(file ->
-                            turn.emit(new TableEvent.FileSet(uuid, file.file().name(), null)));
+                    .forEach(file -> decisionBuilder.emit(
+                            new TableEvent.FileSet(uuid, file.file().name(), null)));
             version.snapshots()
-                    .forEach(snapshot -> turn.emit(new TableEvent.SnapshotSet(uuid, snapshot.sequence(), null)));
-            version.schemas().keySet().forEach(id -> turn.emit(new TableEvent.ColumnsSet(uuid, id, null)));
+                    .forEach(snapshot ->
+                            decisionBuilder.emit(new TableEvent.SnapshotSet(uuid, snapshot.sequence(), null)));
+            version.schemas().keySet().forEach(id -> decisionBuilder.emit(new TableEvent.ColumnsSet(uuid, id, null)));
         }
-        turn.emit(new TableEvent.TopicSet(topic, null));
+        decisionBuilder.emit(new TableEvent.TopicSet(topic, null));
         return Outcome.done(table.get());
     }
 
@@ -188,7 +191,7 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
                 : event instanceof TableEvent.SnapshotSet snapshot
                         ? snapshot.table()
                         : ((TableEvent.FileSet) event).table();
-        TableBook book = books.computeIfAbsent(uuid, TableBook::new);
+        TableState book = books.computeIfAbsent(uuid, TableState::new);
         book.apply(event);
         if (book.isEmpty()) {
             books.remove(uuid);
@@ -197,6 +200,6 @@ public final class TableCoordinator implements Coordinator<TableEvent> {
 
     @Override
     public Decision<TableEvent> loaded(long nowMs) {
-        return new Turn<>(nowMs, this::apply).decision();
+        return new DecisionBuilder<>(nowMs, this::apply).decision();
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 
 /**
  * Aborts a timed-out transaction with the producer ID that {@link FreshProducerIdForAbort} requested. Immutable.
@@ -14,7 +14,10 @@ public record AbortTimedOut(String transactionalId, ProducerIdentity producer, l
     public record Reply() {}
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.abort(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.abort(this, replyTo, decisionBuilder);
     }
 }

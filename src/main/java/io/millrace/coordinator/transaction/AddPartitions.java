@@ -1,9 +1,9 @@
 package io.millrace.coordinator.transaction;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +25,7 @@ public record AddPartitions(
     }
 
     /** The error for each partition in request order, or empty where it is part of the transaction. Immutable. */
-    public record Reply(List<Optional<Refusal>> refusals) {
+    public record Reply(List<Optional<OperationError>> refusals) {
         public Reply {
             refusals = List.copyOf(refusals);
         }
@@ -38,7 +38,10 @@ public record AddPartitions(
     }
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.add(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.add(this, replyTo, decisionBuilder);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 
 /** Describes the state of a transactional ID. Immutable. */
 public record DescribeTransaction(String transactionalId) implements TransactionCommand<DescribeTransaction.Reply> {
@@ -9,7 +9,10 @@ public record DescribeTransaction(String transactionalId) implements Transaction
     public record Reply(Transaction transaction) {}
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.describe(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.describe(this, replyTo, decisionBuilder);
     }
 }

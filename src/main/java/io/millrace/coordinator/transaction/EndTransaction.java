@@ -1,7 +1,7 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import java.util.OptionalLong;
 
 /**
@@ -35,7 +35,10 @@ public record EndTransaction(
     }
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.end(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.end(this, replyTo, decisionBuilder);
     }
 }

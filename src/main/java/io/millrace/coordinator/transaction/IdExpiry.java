@@ -1,6 +1,6 @@
 package io.millrace.coordinator.transaction;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import java.util.List;
 import java.util.Map;
 
@@ -20,24 +20,24 @@ final class IdExpiry {
         this.transactions = transactions;
     }
 
-    void scheduleNext(Turn<TransactionEvent> turn) {
-        turn.schedule(new TransactionTimer.Expiry(), settings.expiryCheckIntervalMs());
+    void scheduleNext(DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisionBuilder.schedule(new TransactionTimer.Expiry(), settings.expiryCheckIntervalMs());
     }
 
-    void run(Turn<TransactionEvent> turn) {
+    void run(DecisionBuilder<TransactionEvent> decisionBuilder) {
         List<String> expired = transactions.all().entrySet().stream()
                 // A timestamp in the future, after the clock was set back, must not hide the IDs after it.
-                .filter(entry -> entry.getValue().updatedMs() <= turn.nowMs())
-                .takeWhile(entry -> turn.nowMs() - entry.getValue().updatedMs() >= settings.idExpirationMs())
+                .filter(entry -> entry.getValue().updatedMs() <= decisionBuilder.nowMs())
+                .takeWhile(entry -> decisionBuilder.nowMs() - entry.getValue().updatedMs() >= settings.idExpirationMs())
                 .filter(entry -> entry.getValue().state().isAtRest())
                 .limit(SLICE)
                 .map(Map.Entry::getKey)
                 .toList();
-        expired.forEach(id -> turn.emit(new TransactionEvent.Forgotten(id)));
+        expired.forEach(id -> decisionBuilder.emit(new TransactionEvent.Forgotten(id)));
         if (expired.size() < SLICE) {
-            scheduleNext(turn);
+            scheduleNext(decisionBuilder);
         } else {
-            turn.schedule(new TransactionTimer.Expiry(), 0);
+            decisionBuilder.schedule(new TransactionTimer.Expiry(), 0);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import java.util.Optional;
 
 /**
@@ -34,7 +34,10 @@ public record InitProducer(
     }
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.init(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.init(this, replyTo, decisionBuilder);
     }
 }

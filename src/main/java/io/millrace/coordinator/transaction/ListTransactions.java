@@ -1,8 +1,8 @@
 package io.millrace.coordinator.transaction;
 
 import com.google.re2j.Pattern;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +45,10 @@ public record ListTransactions(
     }
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.list(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.list(this, replyTo, decisionBuilder);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 
 /** Reports that {@link WriteMarkers} has written a marker to every partition of a prepared transaction. Immutable. */
 public record MarkersWritten(String transactionalId, ProducerIdentity producer)
@@ -10,7 +10,10 @@ public record MarkersWritten(String transactionalId, ProducerIdentity producer)
     public record Reply() {}
 
     @Override
-    public void decideOn(TransactionDecisions decisions, ReplyToken<Reply> replyTo, Turn<TransactionEvent> turn) {
-        decisions.written(this, replyTo, turn);
+    public void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        decisions.written(this, replyTo, decisionBuilder);
     }
 }

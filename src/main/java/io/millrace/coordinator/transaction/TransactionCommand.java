@@ -1,8 +1,8 @@
 package io.millrace.coordinator.transaction;
 
 import io.millrace.coordinator.Command;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 
 /**
  * A request to the transaction coordinator. Immutable.
@@ -18,5 +18,8 @@ public sealed interface TransactionCommand<R> extends Command<R>
                 DescribeTransaction,
                 ListTransactions {
     /** Dispatches this command to its handler method. */
-    void decideOn(TransactionDecisions decisions, ReplyToken<R> replyTo, Turn<TransactionEvent> turn);
+    void decideOn(
+            TransactionCommandHandler decisions,
+            ReplyToken<R> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder);
 }

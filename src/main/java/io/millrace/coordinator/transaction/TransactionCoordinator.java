@@ -5,10 +5,10 @@ import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
-import io.millrace.coordinator.Turn;
 
 /**
  * The transaction coordinator for one partition of {@code __transaction_state}. Handles {@link TransactionCommand}s.
@@ -30,16 +30,16 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
     @Override
     public <R> Decision<TransactionEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
         Invariants.check(command instanceof TransactionCommand, "not a transaction command: %s", command);
-        Turn<TransactionEvent> turn = new Turn<>(nowMs, this::apply);
-        router.decide((TransactionCommand<R>) command, replyTo, turn);
-        return turn.decision();
+        DecisionBuilder<TransactionEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        router.decide((TransactionCommand<R>) command, replyTo, decisionBuilder);
+        return decisionBuilder.decision();
     }
 
     @Override
     public Decision<TransactionEvent> fire(TimerKey timer, long nowMs) {
-        Turn<TransactionEvent> turn = new Turn<>(nowMs, this::apply);
-        router.fire((TransactionTimer) timer, turn);
-        return turn.decision();
+        DecisionBuilder<TransactionEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        router.fire((TransactionTimer) timer, decisionBuilder);
+        return decisionBuilder.decision();
     }
 
     @Override
@@ -55,10 +55,10 @@ public final class TransactionCoordinator implements Coordinator<TransactionEven
 
     @Override
     public Decision<TransactionEvent> loaded(long nowMs) {
-        Turn<TransactionEvent> turn = new Turn<>(nowMs, this::apply);
+        DecisionBuilder<TransactionEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         heap.loaded();
-        router.loaded(turn);
-        return turn.decision();
+        router.loaded(decisionBuilder);
+        return decisionBuilder.decision();
     }
 
     /** Returns the durable state, for comparing two state machines. */

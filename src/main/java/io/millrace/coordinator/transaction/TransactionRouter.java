@@ -1,108 +1,128 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import java.util.List;
 
 /** Dispatches each command and timer to its handler. Owned by the shard's worker. */
-final class TransactionRouter implements TransactionDecisions {
+final class TransactionRouter implements TransactionCommandHandler {
     private final Transactions transactions;
-    private final Waiting waiting;
-    private final TransactionEnding ending;
-    private final ProducerAdmission producers;
-    private final PartitionAdmission partitions;
-    private final EndRequests ends;
+    private final DeferredCommands deferredCommands;
+    private final TransactionCompletion ending;
+    private final InitProducerProcessor producers;
+    private final AddPartitionsProcessor partitions;
+    private final EndTransactionProcessor ends;
     private final TransactionTimeouts timeouts;
     private final IdExpiry expiry;
 
     TransactionRouter(TransactionSettings settings, Transactions transactions, HeapShare heap) {
         this.transactions = transactions;
-        this.waiting = new Waiting(settings.patienceMs());
-        this.ending = new TransactionEnding(transactions, waiting);
-        this.producers = new ProducerAdmission(settings, transactions, ending, waiting, heap);
-        this.partitions = new PartitionAdmission(transactions, waiting, heap);
-        this.ends = new EndRequests(transactions, ending, waiting);
+        this.deferredCommands = new DeferredCommands(settings.patienceMs());
+        this.ending = new TransactionCompletion(transactions, deferredCommands);
+        this.producers = new InitProducerProcessor(settings, transactions, ending, deferredCommands, heap);
+        this.partitions = new AddPartitionsProcessor(transactions, deferredCommands, heap);
+        this.ends = new EndTransactionProcessor(transactions, ending, deferredCommands);
         this.timeouts = new TransactionTimeouts(transactions, ending);
         this.expiry = new IdExpiry(settings, transactions);
     }
 
-    <R> void decide(TransactionCommand<R> command, ReplyToken<R> replyTo, Turn<TransactionEvent> turn) {
-        command.decideOn(this, replyTo, turn);
-        waiting.decideReleased(this, turn);
+    <R> void decide(
+            TransactionCommand<R> command, ReplyToken<R> replyTo, DecisionBuilder<TransactionEvent> decisionBuilder) {
+        command.decideOn(this, replyTo, decisionBuilder);
+        deferredCommands.decideReleased(this, decisionBuilder);
     }
 
-    void fire(TransactionTimer timer, Turn<TransactionEvent> turn) {
+    void fire(TransactionTimer timer, DecisionBuilder<TransactionEvent> decisionBuilder) {
         if (timer instanceof TransactionTimer.Timeout timeout) {
-            timeouts.timeOut(timeout.transactionalId(), turn);
+            timeouts.timeOut(timeout.transactionalId(), decisionBuilder);
         } else if (timer instanceof TransactionTimer.Patience patience) {
-            waiting.giveUp(patience.transactionalId(), turn);
+            deferredCommands.giveUp(patience.transactionalId(), decisionBuilder);
         } else {
-            expiry.run(turn);
+            expiry.run(decisionBuilder);
         }
-        waiting.decideReleased(this, turn);
+        deferredCommands.decideReleased(this, decisionBuilder);
     }
 
     /** Resumes the transactions that the log shows to be in progress. */
-    void loaded(Turn<TransactionEvent> turn) {
+    void loaded(DecisionBuilder<TransactionEvent> decisionBuilder) {
         for (String id : List.copyOf(transactions.all().keySet())) {
             Transaction transaction = transactions.find(id).orElseThrow();
             if (transaction.state() == TransactionState.ONGOING) {
-                timeouts.resume(id, transaction, turn);
+                timeouts.resume(id, transaction, decisionBuilder);
             } else if (transaction.state().isPrepared()) {
-                ending.carryOut(id, transaction, turn);
+                ending.carryOut(id, transaction, decisionBuilder);
             }
         }
-        expiry.scheduleNext(turn);
+        expiry.scheduleNext(decisionBuilder);
     }
 
     @Override
-    public void init(InitProducer command, ReplyToken<InitProducer.Reply> replyTo, Turn<TransactionEvent> turn) {
-        producers.init(command, replyTo, turn);
+    public void init(
+            InitProducer command,
+            ReplyToken<InitProducer.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        producers.init(command, replyTo, decisionBuilder);
     }
 
     @Override
-    public void add(AddPartitions command, ReplyToken<AddPartitions.Reply> replyTo, Turn<TransactionEvent> turn) {
-        partitions.add(command, replyTo, turn);
+    public void add(
+            AddPartitions command,
+            ReplyToken<AddPartitions.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        partitions.add(command, replyTo, decisionBuilder);
     }
 
     @Override
-    public void end(EndTransaction command, ReplyToken<EndTransaction.Reply> replyTo, Turn<TransactionEvent> turn) {
-        ends.end(command, replyTo, turn);
+    public void end(
+            EndTransaction command,
+            ReplyToken<EndTransaction.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        ends.end(command, replyTo, decisionBuilder);
     }
 
     @Override
-    public void abort(AbortTimedOut command, ReplyToken<AbortTimedOut.Reply> replyTo, Turn<TransactionEvent> turn) {
-        timeouts.abort(command, replyTo, turn);
+    public void abort(
+            AbortTimedOut command,
+            ReplyToken<AbortTimedOut.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        timeouts.abort(command, replyTo, decisionBuilder);
     }
 
     @Override
-    public void written(MarkersWritten command, ReplyToken<MarkersWritten.Reply> replyTo, Turn<TransactionEvent> turn) {
+    public void written(
+            MarkersWritten command,
+            ReplyToken<MarkersWritten.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
         String id = command.transactionalId();
         transactions
                 .find(id)
                 .filter(found -> found.state().isPrepared() && found.producer().equals(command.producer()))
-                .ifPresent(prepared -> ending.complete(id, prepared, turn));
-        turn.answer(replyTo, new MarkersWritten.Reply());
+                .ifPresent(prepared -> ending.complete(id, prepared, decisionBuilder));
+        decisionBuilder.answer(replyTo, new MarkersWritten.Reply());
     }
 
     @Override
     public void describe(
-            DescribeTransaction command, ReplyToken<DescribeTransaction.Reply> replyTo, Turn<TransactionEvent> turn) {
+            DescribeTransaction command,
+            ReplyToken<DescribeTransaction.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
         transactions
                 .find(command.transactionalId())
                 .ifPresentOrElse(
-                        found -> turn.answer(replyTo, new DescribeTransaction.Reply(found)),
-                        () -> turn.refuse(replyTo, TransactionRefusals.notFound(command.transactionalId())));
+                        found -> decisionBuilder.answer(replyTo, new DescribeTransaction.Reply(found)),
+                        () -> decisionBuilder.refuse(replyTo, TransactionErrors.notFound(command.transactionalId())));
     }
 
     @Override
     public void list(
-            ListTransactions command, ReplyToken<ListTransactions.Reply> replyTo, Turn<TransactionEvent> turn) {
+            ListTransactions command,
+            ReplyToken<ListTransactions.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
         List<ListTransactions.Listed> listed = transactions.all().entrySet().stream()
-                .filter(entry -> command.matches(entry.getKey(), entry.getValue(), turn.nowMs()))
+                .filter(entry -> command.matches(entry.getKey(), entry.getValue(), decisionBuilder.nowMs()))
                 .map(entry -> new ListTransactions.Listed(entry.getKey(), entry.getValue()))
                 .toList();
-        turn.answer(replyTo, new ListTransactions.Reply(listed));
+        decisionBuilder.answer(replyTo, new ListTransactions.Reply(listed));
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.transaction;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,43 +11,50 @@ final class TransactionTimeouts {
     private static final Logger LOGGER = LoggerFactory.getLogger(TransactionTimeouts.class);
 
     private final Transactions transactions;
-    private final TransactionEnding ending;
+    private final TransactionCompletion ending;
 
-    TransactionTimeouts(Transactions transactions, TransactionEnding ending) {
+    TransactionTimeouts(Transactions transactions, TransactionCompletion ending) {
         this.transactions = transactions;
         this.ending = ending;
     }
 
     /** Schedules the timeout of a loaded transaction. A clock that went backward does not extend it. */
-    void resume(String id, Transaction ongoing, Turn<TransactionEvent> turn) {
-        long ageMs = Math.max(0, turn.nowMs() - ongoing.startedMs());
-        turn.schedule(new TransactionTimer.Timeout(id), Math.max(0, ongoing.timeoutMs() - ageMs));
+    void resume(String id, Transaction ongoing, DecisionBuilder<TransactionEvent> decisionBuilder) {
+        long ageMs = Math.max(0, decisionBuilder.nowMs() - ongoing.startedMs());
+        decisionBuilder.schedule(new TransactionTimer.Timeout(id), Math.max(0, ongoing.timeoutMs() - ageMs));
     }
 
-    void timeOut(String id, Turn<TransactionEvent> turn) {
+    void timeOut(String id, DecisionBuilder<TransactionEvent> decisionBuilder) {
         transactions
                 .find(id)
                 .filter(found -> found.state() == TransactionState.ONGOING)
                 .ifPresent(ongoing -> {
                     if (ongoing.producer().isExhausted()) {
-                        turn.effect(new FreshProducerIdForAbort(id, ongoing.producer()));
+                        decisionBuilder.effect(new FreshProducerIdForAbort(id, ongoing.producer()));
                     } else {
-                        abort(id, ongoing, OptionalLong.empty(), turn);
+                        abort(id, ongoing, OptionalLong.empty(), decisionBuilder);
                     }
                 });
     }
 
-    void abort(AbortTimedOut command, ReplyToken<AbortTimedOut.Reply> replyTo, Turn<TransactionEvent> turn) {
+    void abort(
+            AbortTimedOut command,
+            ReplyToken<AbortTimedOut.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
         String id = command.transactionalId();
         transactions
                 .find(id)
                 .filter(found -> found.state() == TransactionState.ONGOING
                         && found.producer().equals(command.producer()))
-                .ifPresent(ongoing -> abort(id, ongoing, OptionalLong.of(command.freshProducerId()), turn));
-        turn.answer(replyTo, new AbortTimedOut.Reply());
+                .ifPresent(ongoing -> abort(id, ongoing, OptionalLong.of(command.freshProducerId()), decisionBuilder));
+        decisionBuilder.answer(replyTo, new AbortTimedOut.Reply());
     }
 
-    private void abort(String id, Transaction ongoing, OptionalLong freshProducerId, Turn<TransactionEvent> turn) {
+    private void abort(
+            String id,
+            Transaction ongoing,
+            OptionalLong freshProducerId,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
         LOGGER.info(
                 "Aborting the transaction of '{}' (producer ID {}, epoch {}) because it exceeded its timeout"
                         + " of {} ms",
@@ -55,6 +62,6 @@ final class TransactionTimeouts {
                 ongoing.producer().producerId(),
                 ongoing.producer().epoch(),
                 ongoing.timeoutMs());
-        ending.decideWithNextEpoch(id, ongoing, TransactionState.PREPARE_ABORT, freshProducerId, turn);
+        ending.decideWithNextEpoch(id, ongoing, TransactionState.PREPARE_ABORT, freshProducerId, decisionBuilder);
     }
 }

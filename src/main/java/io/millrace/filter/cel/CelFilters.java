@@ -133,7 +133,9 @@ public final class CelFilters {
         int line = Math.max(1, first.getSourceLocation().getLine());
         int column = Math.max(0, first.getSourceLocation().getColumn()) + 1;
         return new Faulty(
-                line, column, Advice.on(expression, first.getMessage()).orElseGet(() -> sentence(first.getMessage())));
+                line,
+                column,
+                SyntaxHints.on(expression, first.getMessage()).orElseGet(() -> sentence(first.getMessage())));
     }
 
     /** Shortens parser errors, which list every expected token. */

@@ -1,10 +1,10 @@
 package io.millrace.http.access;
 
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Endpoint;
 import io.millrace.http.Problem;
-import io.millrace.http.Rights;
 import io.millrace.security.access.Access;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.Set;
  * brokers that help serve it trust that decision. Thread-safe because it has no state of its own.
  */
 public final class HttpAccess {
-    private final AccessControl control;
+    private final AclAuthorizer control;
     private final Set<String> open;
 
     /**
@@ -23,7 +23,7 @@ public final class HttpAccess {
      *
      * @param open the routes that require no permission
      */
-    public HttpAccess(AccessControl control, Set<String> open) {
+    public HttpAccess(AclAuthorizer control, Set<String> open) {
         this.control = control;
         this.open = Set.copyOf(open);
     }
@@ -41,12 +41,12 @@ public final class HttpAccess {
             return Optional.empty();
         }
         return endpoint.needs().of(path, query).stream()
-                .flatMap(right -> right.complaint(access, principal).stream())
+                .flatMap(routePermission -> routePermission.complaint(access, principal).stream())
                 .findFirst();
     }
 
     /** Returns a caller's permissions, which are evaluated on each check. */
-    public Rights of(Caller caller) {
-        return Rights.of(caller, control);
+    public CallerPermissions of(Caller caller) {
+        return CallerPermissions.of(caller, control);
     }
 }

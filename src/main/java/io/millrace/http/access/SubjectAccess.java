@@ -1,9 +1,9 @@
 package io.millrace.http.access;
 
 import io.millrace.coordinator.schema.SubjectName;
-import io.millrace.http.Needs;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
 import io.millrace.service.schema.SchemaLookup;
@@ -23,7 +23,7 @@ public final class SubjectAccess {
      * Requires permission to see the subject in the path. If the path names only a context, the resource filters out
      * hidden subjects.
      */
-    public static final Needs TO_SEE = on(Operation.DESCRIBE, List.of());
+    public static final RequiredPermissions TO_SEE = on(Operation.DESCRIBE, List.of());
 
     private SubjectAccess() {}
 
@@ -52,29 +52,31 @@ public final class SubjectAccess {
     }
 
     /** Returns whether a subject is visible to the caller. */
-    public static boolean sees(Rights rights, SubjectName subject) {
-        return rights.seeTopic(topicOf(subject));
+    public static boolean sees(CallerPermissions callerPermissions, SubjectName subject) {
+        return callerPermissions.seeTopic(topicOf(subject));
     }
 
     /** Returns a lookup of the schemas visible to the caller. An ID is not found if all its subjects are hidden. */
-    public static SchemaLookup seen(SchemaLookup schemas, Rights rights) {
-        return rights.access() == Access.EVERYTHING ? schemas : schemas.seenBy(subject -> sees(rights, subject));
+    public static SchemaLookup seen(SchemaLookup schemas, CallerPermissions callerPermissions) {
+        return callerPermissions.access() == Access.EVERYTHING
+                ? schemas
+                : schemas.seenBy(subject -> sees(callerPermissions, subject));
     }
 
     /** Requires an operation on the subject in the path. A path that names only a context covers everything in it. */
-    public static Needs toSubject(Operation operation) {
-        return on(operation, List.of(Right.onCluster(Operation.ALTER)));
+    public static RequiredPermissions toSubject(Operation operation) {
+        return on(operation, List.of(RoutePermission.onCluster(Operation.ALTER)));
     }
 
     /** Requires an operation on the config of the subject in the path, of a context or of the registry. */
-    public static Needs toSettings(Operation operation) {
-        return on(operation, List.of(Right.onCluster(operation)));
+    public static RequiredPermissions toSettings(Operation operation) {
+        return on(operation, List.of(RoutePermission.onCluster(operation)));
     }
 
-    private static Needs on(Operation operation, List<Right> withoutSubject) {
+    private static RequiredPermissions on(Operation operation, List<RoutePermission> withoutSubject) {
         return (path, query) -> {
             String topic = topicOf(scope(path));
-            return topic.isEmpty() ? withoutSubject : List.of(Right.onTopic(operation, topic));
+            return topic.isEmpty() ? withoutSubject : List.of(RoutePermission.onTopic(operation, topic));
         };
     }
 }

@@ -1,7 +1,7 @@
 /**
- * Checks the permissions that a route {@link io.millrace.http.Needs}, and maps schema permissions to topic permissions.
+ * Checks the permissions that a route {@link io.millrace.http.RequiredPermissions}, and maps schema permissions to topic permissions.
  * Any other resource that a request accesses is authorized at the point of access, through {@link
- * io.millrace.http.Rights}.
+ * io.millrace.http.CallerPermissions}.
  */
 @NullMarked
 package io.millrace.http.access;

@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
@@ -16,7 +16,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.service.figures.QuorumStatus;
@@ -92,7 +92,7 @@ public final class AdminBrokerResource {
         int id = request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
         BrokerRegistration broker = cluster.image().brokers().get(id);
         if (broker == null) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BROKER_NOT_FOUND, "Broker " + id + " is not registered in the cluster.");
         }
         return broker;

@@ -1,8 +1,8 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
-import static io.millrace.http.Needs.onGroup;
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.onGroup;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DELETE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
@@ -20,11 +20,11 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.Problems;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.http.group.GroupWatchResource;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.group.GroupMonitorResource;
 import io.millrace.service.figures.UnavailablePartitions;
-import io.millrace.service.group.GroupInsight;
+import io.millrace.service.group.GroupDiagnostics;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.metadata.CoordinatorLookup;
 import io.vertx.core.Future;
@@ -46,22 +46,22 @@ public final class AdminGroupResource {
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
     private final ClusterView cluster;
-    private final EveryNode nodes;
-    private final GroupInsight insight;
+    private final ScatterGather nodes;
+    private final GroupDiagnostics insight;
     private final Supplier<UnavailablePartitions> unavailable;
     private final GroupDescriptions descriptions;
-    private final PositionReset reset;
+    private final GroupOffsetReset reset;
 
     public AdminGroupResource(
             GroupService groups,
             CoordinatorLookup coordinators,
             ForwardedRequests forwarded,
             ClusterView cluster,
-            EveryNode nodes,
-            GroupInsight insight,
+            ScatterGather nodes,
+            GroupDiagnostics insight,
             Supplier<UnavailablePartitions> unavailable,
             GroupDescriptions descriptions,
-            PositionReset reset) {
+            GroupOffsetReset reset) {
         this.groups = groups;
         this.coordinators = coordinators;
         this.forwarded = forwarded;
@@ -87,7 +87,7 @@ public final class AdminGroupResource {
                         onGroup(READ),
                         forwarded.byOwner("group-reset", this::resetBy, TIMEOUT_MS, reset::reset),
                         "dry_run")
-                .takes(PositionReset.BODY)
+                .takes(GroupOffsetReset.BODY)
                 .delete(
                         "/admin/groups/{group}",
                         onGroup(DELETE),
@@ -121,7 +121,7 @@ public final class AdminGroupResource {
     private Future<ApiReply> ofTopic(ApiRequest request) {
         new TopicViews(cluster).topic(request);
         return nodes.askLeaders(OF_TOPIC_HERE, request, InternalTopics.CONSUMER_OFFSETS)
-                .map(answers -> new EveryNode.Answers(
+                .map(answers -> new ScatterGather.Answers(
                                 answers.found().stream()
                                         .filter(group -> GroupViews.isSeen(group, request.rights()))
                                         .toList(),
@@ -163,7 +163,7 @@ public final class AdminGroupResource {
             }
             return ApiReply.json(new JsonObject()
                     .put("group_id", group.groupId())
-                    .put("lag", GroupWatchResource.isLagKnown(group) ? group.lag() : null)
+                    .put("lag", GroupMonitorResource.isLagKnown(group) ? group.lag() : null)
                     .put("partitions", positions));
         });
     }

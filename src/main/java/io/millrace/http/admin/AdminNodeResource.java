@@ -2,7 +2,7 @@ package io.millrace.http.admin;
 
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
@@ -16,7 +16,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.service.figures.PartitionInstances;
@@ -83,7 +83,7 @@ public final class AdminNodeResource {
     private BrokerRegistration broker(ApiRequest request) {
         int id = request.pathNumber("broker", ProblemCode.BROKER_NOT_FOUND);
         return Optional.ofNullable(cluster.image().brokers().get(id))
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BROKER_NOT_FOUND, "Broker " + id + " is not registered in the cluster."));
     }
 
@@ -134,7 +134,7 @@ public final class AdminNodeResource {
         boolean dryRun = request.querySwitch("dry_run");
         BrokerRegistration broker = broker(request);
         if (cluster.image().brokers().size() == 1) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "No other broker is available to host the partitions of broker " + broker.nodeId() + ".");
         }

@@ -5,7 +5,7 @@ import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.oneOf;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 
 import io.millrace.cluster.ClusterView;
@@ -20,7 +20,7 @@ import io.millrace.http.JsonFields;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.service.metadata.PartitionAdminService;
 import io.vertx.core.Future;
@@ -115,13 +115,13 @@ public final class AdminReassignmentResource {
                 return kind;
             }
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.UNPROCESSABLE, "Unknown election kind '" + name + "'. Valid values: preferred, unclean.");
     }
 
     private static void requireSome(List<?> commands) {
         if (commands.isEmpty()) {
-            throw new RequestRefused(ProblemCode.UNPROCESSABLE, "The request body contains no partitions.");
+            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, "The request body contains no partitions.");
         }
     }
 

@@ -2,9 +2,9 @@ package io.millrace.http.admin;
 
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
-import static io.millrace.http.Needs.onCluster;
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.onCluster;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DELETE;
@@ -28,7 +28,7 @@ import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
 import io.millrace.service.figures.QuorumStatus;
@@ -62,8 +62,8 @@ public final class AdminTopicResource {
     private final TopicService topics;
     private final TopicService tentative;
     private final ConfigService configs;
-    private final TopicFigures figures;
-    private final TopicUse use;
+    private final TopicStats figures;
+    private final TopicUsage use;
     private final RetentionEffects effects;
 
     /**
@@ -77,8 +77,8 @@ public final class AdminTopicResource {
             TopicService topics,
             TopicService tentative,
             ConfigService configs,
-            TopicFigures figures,
-            TopicUse use,
+            TopicStats figures,
+            TopicUsage use,
             RetentionEffects effects) {
         this.figures = figures;
         this.use = use;
@@ -267,7 +267,7 @@ public final class AdminTopicResource {
         PartitionFilter filter = PartitionFilter.of(request);
         QuorumStatus status = quorum.get();
         if (status.isLost() && filter.isAboutHealth()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.NOT_READY,
                     "No quorum: writes are rejected, and it is unknown which partitions are offline or"
                             + " under-replicated. Start the brokers that are down, or query another broker.");

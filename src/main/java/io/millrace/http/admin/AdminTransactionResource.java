@@ -1,13 +1,13 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
-import static io.millrace.http.Needs.onTransaction;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.onTransaction;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.WRITE;
 
 import io.millrace.cluster.InternalTopics;
 import io.millrace.common.Clock;
-import io.millrace.common.Top;
+import io.millrace.common.TopN;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ListTransactions.Listed;
@@ -16,14 +16,14 @@ import io.millrace.coordinator.transaction.TransactionState;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.service.metadata.CoordinatorLookup;
 import io.millrace.service.transaction.TransactionOwners;
@@ -75,7 +75,7 @@ public final class AdminTransactionResource {
     private final TransactionOwners owners;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
     private final Clock clock;
     private final int nodeId;
 
@@ -89,7 +89,7 @@ public final class AdminTransactionResource {
             TransactionOwners owners,
             CoordinatorLookup coordinators,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             Clock clock,
             int nodeId) {
         this.transactions = transactions;
@@ -144,8 +144,8 @@ public final class AdminTransactionResource {
                 });
     }
 
-    private static boolean isWanted(String id, Page page, Rights rights) {
-        return page.finds(id) && rights.see(ResourceKind.TRANSACTIONAL_ID, id);
+    private static boolean isWanted(String id, Page page, CallerPermissions callerPermissions) {
+        return page.finds(id) && callerPermissions.see(ResourceKind.TRANSACTIONAL_ID, id);
     }
 
     private static Set<TransactionState> states(ApiRequest request) {
@@ -157,7 +157,7 @@ public final class AdminTransactionResource {
             return OPEN;
         }
         return Set.of(TransactionState.ofTitle(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER,
                         "Invalid parameter state=" + name
                                 + ". Valid values: all, open, or a transaction state such as Ongoing.")));
@@ -172,7 +172,7 @@ public final class AdminTransactionResource {
                             .filter(each -> isWanted(each.transactionalId(), page, request.rights()))
                             .toList();
                     List<Listed> listed = request.query().containsKey(PAGED)
-                            ? Top.of(wanted.stream(), page.end(), EARLIEST_FIRST)
+                            ? TopN.of(wanted.stream(), page.end(), EARLIEST_FIRST)
                             : wanted;
                     return owners.of(
                                     listed.stream().map(Listed::transactionalId).toList())
@@ -185,17 +185,23 @@ public final class AdminTransactionResource {
                 });
     }
 
-    private JsonArray toJson(List<Listed> listed, Map<String, Owner> known, Rights rights) {
+    private JsonArray toJson(List<Listed> listed, Map<String, Owner> known, CallerPermissions callerPermissions) {
         JsonArray transactions = new JsonArray();
         long nowMs = clock.nowMs(); // All rows use the same current time, so that ages sort like start times.
         for (Listed transaction : listed) {
             String id = transaction.transactionalId();
-            transactions.add(toJson(id, transaction.transaction(), Optional.ofNullable(known.get(id)), rights, nowMs));
+            transactions.add(toJson(
+                    id, transaction.transaction(), Optional.ofNullable(known.get(id)), callerPermissions, nowMs));
         }
         return transactions;
     }
 
-    private JsonObject toJson(String id, Transaction transaction, Optional<Owner> owner, Rights rights, long nowMs) {
+    private JsonObject toJson(
+            String id,
+            Transaction transaction,
+            Optional<Owner> owner,
+            CallerPermissions callerPermissions,
+            long nowMs) {
         boolean open = OPEN.contains(transaction.state());
         return new JsonObject()
                 .put("transactional_id", id)
@@ -210,12 +216,14 @@ public final class AdminTransactionResource {
                 .put("started_ms", open ? transaction.startedMs() : null)
                 .put("updated_ms", transaction.updatedMs())
                 .put("age_ms", open ? Math.max(0, nowMs - transaction.startedMs()) : null)
-                .put("partition_count", partitions(transaction, rights).size());
+                .put(
+                        "partition_count",
+                        partitions(transaction, callerPermissions).size());
     }
 
-    private static List<TopicPartition> partitions(Transaction transaction, Rights rights) {
+    private static List<TopicPartition> partitions(Transaction transaction, CallerPermissions callerPermissions) {
         return transaction.partitions().stream()
-                .filter(partition -> rights.seeTopic(partition.topic()))
+                .filter(partition -> callerPermissions.seeTopic(partition.topic()))
                 .toList();
     }
 
@@ -247,7 +255,7 @@ public final class AdminTransactionResource {
         boolean dryRun = request.querySwitch("dry_run");
         return describeHere(request).compose(standing -> {
             if (!standing.getString("state").equals(TransactionState.ONGOING.title())) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.ILLEGAL_STATE,
                         "Transactional ID '" + standing.getString("transactional_id")
                                 + "' has no open transaction to abort. Its state is " + standing.getString("state")

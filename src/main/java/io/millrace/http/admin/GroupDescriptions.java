@@ -6,11 +6,11 @@ import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -26,10 +26,10 @@ public final class GroupDescriptions {
         this.cluster = cluster;
     }
 
-    Future<JsonObject> of(String groupId, Rights rights) {
+    Future<JsonObject> of(String groupId, CallerPermissions callerPermissions) {
         return groups.submit(groupId, new ConsumerGroupDescribe(groupId))
                 .compose(outcome -> outcome instanceof Outcome.Done<ConsumerGroupDescribe.Reply> done
-                        ? Future.succeededFuture(GroupViews.toJson(done.value(), cluster.image(), rights))
+                        ? Future.succeededFuture(GroupViews.toJson(done.value(), cluster.image(), callerPermissions))
                         : ofOtherProtocol(groupId));
     }
 
@@ -67,10 +67,10 @@ public final class GroupDescriptions {
     }
 
     /** Returns the group if it has no members. Guards changes that members would undo or prevent, in dry runs too. */
-    Future<JsonObject> withoutMembers(String groupId, Rights rights) {
-        return of(groupId, rights).map(group -> {
+    Future<JsonObject> withoutMembers(String groupId, CallerPermissions callerPermissions) {
+        return of(groupId, callerPermissions).map(group -> {
             if (!group.getJsonArray("members").isEmpty()) {
-                throw new RequestRefused(hasMembers(groupId));
+                throw new RequestRejectedException(hasMembers(groupId));
             }
             return group;
         });

@@ -1,19 +1,19 @@
 package io.millrace.http.admin;
 
 import io.millrace.cluster.InternalTopics;
-import io.millrace.common.Top;
+import io.millrace.common.TopN;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.ListGroups.ListedGroup;
 import io.millrace.coordinator.group.watch.GroupSummary;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Page;
 import io.millrace.http.Problems;
-import io.millrace.http.Rights;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.service.figures.UnavailablePartitions;
-import io.millrace.service.group.GroupInsight;
+import io.millrace.service.group.GroupDiagnostics;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -47,9 +47,9 @@ final class GroupList {
     static final int MAX_OF_TOPIC = 10_000;
 
     private final GroupService groups;
-    private final GroupInsight insight;
+    private final GroupDiagnostics insight;
     private final Supplier<UnavailablePartitions> unavailable;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
 
     /** One group. The numbers are null until the group's first check, and the lag also while it is unknown. */
     private record Row(
@@ -62,8 +62,12 @@ final class GroupList {
             @Nullable Long lagMs) {
 
         static Row of(
-                ListedGroup group, @Nullable GroupSummary summary, UnavailablePartitions unavailable, Rights rights) {
-            boolean unknown = summary != null && (!summary.hasLag() || unavailable.affect(summary, rights::seeTopic));
+                ListedGroup group,
+                @Nullable GroupSummary summary,
+                UnavailablePartitions unavailable,
+                CallerPermissions callerPermissions) {
+            boolean unknown =
+                    summary != null && (!summary.hasLag() || unavailable.affect(summary, callerPermissions::seeTopic));
             return summary == null
                     ? new Row(group.groupId(), group.state(), group.type(), group.protocolType(), null, null, null)
                     : new Row(
@@ -72,8 +76,8 @@ final class GroupList {
                             group.type(),
                             group.protocolType(),
                             (long) summary.members(),
-                            unknown ? null : summary.lag(rights::seeTopic),
-                            unknown ? null : summary.lagMs(rights::seeTopic));
+                            unknown ? null : summary.lag(callerPermissions::seeTopic),
+                            unknown ? null : summary.lagMs(callerPermissions::seeTopic));
         }
 
         static Row of(JsonArray row) {
@@ -131,7 +135,11 @@ final class GroupList {
         }
     }
 
-    GroupList(GroupService groups, GroupInsight insight, Supplier<UnavailablePartitions> unavailable, EveryNode nodes) {
+    GroupList(
+            GroupService groups,
+            GroupDiagnostics insight,
+            Supplier<UnavailablePartitions> unavailable,
+            ScatterGather nodes) {
         this.groups = groups;
         this.insight = insight;
         this.unavailable = unavailable;
@@ -171,19 +179,19 @@ final class GroupList {
 
     private Future<ApiReply> listHere(ApiRequest request) {
         Page page = Page.of(request);
-        Rights rights = request.rights();
+        CallerPermissions callerPermissions = request.rights();
         return groups.list(new ListGroups(Set.of(), Set.of())).map(outcome -> {
             Map<String, GroupSummary> latest = insight.latest();
             List<ListedGroup> wanted = Problems.valueOf(outcome).groups().stream()
-                    .filter(group -> isWanted(group.groupId(), page, rights))
+                    .filter(group -> isWanted(group.groupId(), page, callerPermissions))
                     .toList();
             UnavailablePartitions unknown = unavailable.get();
-            Stream<Row> rows =
-                    wanted.stream().map(group -> Row.of(group, latest.get(group.groupId()), unknown, rights));
+            Stream<Row> rows = wanted.stream()
+                    .map(group -> Row.of(group, latest.get(group.groupId()), unknown, callerPermissions));
             if (!request.query().containsKey(AS_ROWS)) {
                 return ApiReply.json(new JsonArray(rows.map(Row::toObject).toList()));
             }
-            List<JsonArray> first = Top.of(rows, page.end(), order(request)).stream()
+            List<JsonArray> first = TopN.of(rows, page.end(), order(request)).stream()
                     .map(Row::toArray)
                     .toList();
             return ApiReply.json(new JsonArray()
@@ -191,8 +199,8 @@ final class GroupList {
         });
     }
 
-    private static boolean isWanted(String groupId, Page page, Rights rights) {
-        return page.finds(groupId) && rights.see(ResourceKind.GROUP, groupId);
+    private static boolean isWanted(String groupId, Page page, CallerPermissions callerPermissions) {
+        return page.finds(groupId) && callerPermissions.see(ResourceKind.GROUP, groupId);
     }
 
     private static Comparator<Row> order(ApiRequest request) {
@@ -205,10 +213,10 @@ final class GroupList {
     }
 
     /** This node's groups in a topic: at most {@link #MAX_OF_TOPIC}, those with the most members first. */
-    static Stream<JsonObject> ofTopic(GroupInsight insight, String topic) {
+    static Stream<JsonObject> ofTopic(GroupDiagnostics insight, String topic) {
         Stream<GroupSummary> all = insight.latest().values().stream()
                 .filter(group -> group.topic(topic).isPresent());
-        return Top.of(
+        return TopN.of(
                         all,
                         MAX_OF_TOPIC,
                         Comparator.comparingInt(GroupSummary::members)

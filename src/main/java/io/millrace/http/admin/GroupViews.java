@@ -7,7 +7,7 @@ import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.watch.GroupSummary;
-import io.millrace.http.Rights;
+import io.millrace.http.CallerPermissions;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,18 +19,18 @@ final class GroupViews {
     private GroupViews() {}
 
     /** Filters out whatever the caller may not see. */
-    static JsonArray seen(JsonArray groups, Rights rights) {
+    static JsonArray seen(JsonArray groups, CallerPermissions callerPermissions) {
         return new JsonArray(groups.stream()
-                .filter(group -> isSeen((JsonObject) group, rights))
+                .filter(group -> isSeen((JsonObject) group, callerPermissions))
                 .toList());
     }
 
-    static boolean isSeen(JsonObject group, Rights rights) {
-        return rights.see(ResourceKind.GROUP, group.getString("group_id"));
+    static boolean isSeen(JsonObject group, CallerPermissions callerPermissions) {
+        return callerPermissions.see(ResourceKind.GROUP, group.getString("group_id"));
     }
 
-    static JsonObject toJson(ConsumerGroupDescribe.Reply group, ClusterImage all, Rights rights) {
-        ClusterImage image = all.seenBy(rights.access());
+    static JsonObject toJson(ConsumerGroupDescribe.Reply group, ClusterImage all, CallerPermissions callerPermissions) {
+        ClusterImage image = all.seenBy(callerPermissions.access());
         JsonArray members = new JsonArray();
         group.members()
                 .forEach(member -> members.add(new JsonObject()
@@ -42,7 +42,7 @@ final class GroupViews {
                         .put(
                                 "topics",
                                 new JsonArray(member.subscribedTopicNames().stream()
-                                        .filter(rights::seeTopic)
+                                        .filter(callerPermissions::seeTopic)
                                         .toList()))
                         .put("assignment", assignment(member.assignment(), image))
                         .put("target", assignment(member.targetAssignment(), image))));

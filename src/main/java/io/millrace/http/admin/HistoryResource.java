@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.BrokerRegistration;
@@ -9,12 +9,12 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
-import io.millrace.service.figures.NodeInsight;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.service.figures.BrokerDiagnostics;
 import io.millrace.service.figures.NodeSample;
 import io.millrace.service.figures.PartitionRates.Rate;
 import io.millrace.service.figures.SampleRing;
@@ -38,23 +38,23 @@ public final class HistoryResource {
     private static final int TIMEOUT_MS = 5_000;
     private static final int MAX_TOPICS = 500;
 
-    private final TopicFigures figures;
-    private final NodeInsight insight;
+    private final TopicStats figures;
+    private final BrokerDiagnostics insight;
     private final ForwardedRequests forwarded;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
     private final ClusterView cluster;
-    private final KeptHistories kept;
+    private final PeerHistoryCache kept;
     private final int nodeId;
 
     public HistoryResource(
-            TopicFigures figures,
-            NodeInsight insight,
+            TopicStats figures,
+            BrokerDiagnostics insight,
             ClusterView cluster,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             int nodeId) {
         this.cluster = cluster;
-        this.kept = new KeptHistories(cluster, forwarded, nodes, HISTORY);
+        this.kept = new PeerHistoryCache(cluster, forwarded, nodes, HISTORY);
         this.figures = figures;
         this.insight = insight;
         this.forwarded = forwarded;
@@ -104,7 +104,7 @@ public final class HistoryResource {
             case "hour" -> insight.history().hour();
             case "day" -> insight.history().day();
             default ->
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER, "Invalid parameter range=" + range + ". Valid values: hour, day.");
         };
     }
@@ -176,23 +176,23 @@ public final class HistoryResource {
             found.sort(Comparator.comparing(
                     (JsonObject rate) -> rate.getDouble("bytes_in_per_s") + rate.getDouble("bytes_out_per_s"),
                     Comparator.reverseOrder()));
-            return new EveryNode.Answers(found.stream().limit(limit).toList(), answers.unanswered())
+            return new ScatterGather.Answers(found.stream().limit(limit).toList(), answers.unanswered())
                     .reply("partitions");
         });
     }
 
-    private static List<Right> ofTopics(Map<String, String> path, Map<String, String> query) {
-        return TopicFigures.named(query)
+    private static List<RoutePermission> ofTopics(Map<String, String> path, Map<String, String> query) {
+        return TopicStats.named(query)
                 .map(names -> names.stream()
-                        .map(name -> Right.onTopic(DESCRIBE, name))
+                        .map(name -> RoutePermission.onTopic(DESCRIBE, name))
                         .toList())
-                .orElse(List.of(Right.onCluster(DESCRIBE)));
+                .orElse(List.of(RoutePermission.onCluster(DESCRIBE)));
     }
 
     private Future<ApiReply> topics(ApiRequest request) {
-        List<String> names = TopicFigures.named(request.query()).orElse(List.of());
+        List<String> names = TopicStats.named(request.query()).orElse(List.of());
         if (names.isEmpty() || names.contains("") || names.size() > MAX_TOPICS) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "topics must be a comma-separated list of 1 to " + MAX_TOPICS + " topics.");
         }

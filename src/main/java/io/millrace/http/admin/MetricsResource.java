@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.http.ApiReply;

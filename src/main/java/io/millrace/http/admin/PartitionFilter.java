@@ -4,7 +4,7 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 
 /** A filter for partition lists. */
 enum PartitionFilter {
@@ -21,7 +21,7 @@ enum PartitionFilter {
                 return filter;
             }
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER,
                 "Invalid parameter state=" + name
                         + ". Valid values: all, under_replicated, leaderless, reassigning, not_preferred.");

@@ -2,7 +2,7 @@ package io.millrace.http.admin;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -37,7 +37,7 @@ final class Partitions {
     }
 
     /** Renders what is in remote storage. */
-    private static JsonObject toJson(TierMark mark) {
+    private static JsonObject toJson(RemoteLogRange mark) {
         return new JsonObject()
                 .put("start_offset", mark.startOffset())
                 .put("end_offset", mark.endOffset())

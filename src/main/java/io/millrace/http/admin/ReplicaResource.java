@@ -1,26 +1,26 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.common.Refusal;
-import io.millrace.common.SegmentFacts;
+import io.millrace.common.OperationError;
+import io.millrace.common.SegmentDescription;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.service.figures.BrokerDiagnostics;
 import io.millrace.service.figures.KeyRanking.Ranking;
 import io.millrace.service.figures.LocalReplicas.Replica;
-import io.millrace.service.figures.NodeInsight;
 import io.millrace.service.figures.RecordKey;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -46,19 +46,19 @@ public final class ReplicaResource {
     private static final int MAX_KEY_BYTES = 64 << 20;
 
     private final TopicViews views;
-    private final NodeInsight insight;
+    private final BrokerDiagnostics insight;
     private final ForwardedRequests forwarded;
-    private final EveryNode nodes;
-    private final Supplier<Optional<Refusal>> doubt;
+    private final ScatterGather nodes;
+    private final Supplier<Optional<OperationError>> doubt;
     private final int nodeId;
 
     /** @param doubt the reason why this broker's credentials and ACLs may be stale; normally empty */
     public ReplicaResource(
             TopicViews views,
-            NodeInsight insight,
+            BrokerDiagnostics insight,
             ForwardedRequests forwarded,
-            EveryNode nodes,
-            Supplier<Optional<Refusal>> doubt,
+            ScatterGather nodes,
+            Supplier<Optional<OperationError>> doubt,
             int nodeId) {
         this.views = views;
         this.insight = insight;
@@ -114,7 +114,8 @@ public final class ReplicaResource {
                 .sorted()
                 .toList();
         return nodes.ask(REPLICAS_HERE, request, homes).map(answers -> {
-            if (!request.rights().have(Right.onCluster(DESCRIBE))) { // Paths describe the host, not the topic.
+            if (!request.rights()
+                    .have(RoutePermission.onCluster(DESCRIBE))) { // Paths describe the host, not the topic.
                 answers.found().forEach(replica -> replica.remove("directory"));
             }
             Map<Integer, List<JsonObject>> byPartition = new HashMap<>();
@@ -158,7 +159,7 @@ public final class ReplicaResource {
     private Future<Integer> leader(ApiRequest request) {
         PartitionRegistration partition = views.partition(request);
         if (!partition.hasLeader()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.NO_LEADER,
                     request.pathParameter("topic") + "-" + partition.partition()
                             + " currently has no leader. Retry shortly.");
@@ -173,7 +174,7 @@ public final class ReplicaResource {
         }
         int broker = (int) request.queryNumber("broker", -1, 0, Integer.MAX_VALUE);
         if (!partition.replicas().contains(broker)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BROKER_NOT_FOUND,
                     "Broker " + broker + " does not host a replica of this partition. Replicas: " + partition.replicas()
                             + ".");
@@ -185,7 +186,7 @@ public final class ReplicaResource {
         int partition = views.partition(request).partition();
         return insight.replicas().segments(views.topic(request), partition).map(outcome -> {
             JsonArray segments = new JsonArray();
-            for (SegmentFacts segment : Problems.valueOf(outcome)) {
+            for (SegmentDescription segment : Problems.valueOf(outcome)) {
                 segments.add(new JsonObject()
                         .put("base_offset", segment.baseOffset())
                         .put("end_offset", segment.endOffset())

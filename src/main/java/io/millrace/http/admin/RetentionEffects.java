@@ -10,10 +10,10 @@ import io.millrace.common.TopicId;
 import io.millrace.config.TopicConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.service.figures.LocalReplicas;
 import io.millrace.service.metadata.ConfigService;
-import io.millrace.tiering.StoreLosses;
+import io.millrace.tiering.RemoteRetentionEstimator;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -37,15 +37,15 @@ public final class RetentionEffects {
     private final ClusterView cluster;
     private final ConfigService configs;
     private final LocalReplicas replicas;
-    private final Optional<StoreLosses> store;
-    private final EveryNode nodes;
+    private final Optional<RemoteRetentionEstimator> store;
+    private final ScatterGather nodes;
 
     public RetentionEffects(
             ClusterView cluster,
             ConfigService configs,
             LocalReplicas replicas,
-            Optional<StoreLosses> store,
-            EveryNode nodes) {
+            Optional<RemoteRetentionEstimator> store,
+            ScatterGather nodes) {
         this.store = store;
         this.cluster = cluster;
         this.configs = configs;

@@ -2,7 +2,7 @@ package io.millrace.http.admin;
 
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.util.Comparator;
 import java.util.List;
 
@@ -13,12 +13,12 @@ record Sorting(String by, boolean descending) {
         String by = request.queryParameter("sort").orElse(known.get(0));
         String order = request.queryParameter("order").orElse("asc");
         if (!known.contains(by)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "Invalid parameter sort=" + by + ". Valid values: " + String.join(", ", known) + ".");
         }
         if (!List.of("asc", "desc").contains(order)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER, "Invalid parameter order=" + order + ". Valid values: asc, desc.");
         }
         return new Sorting(by, order.equals("desc"));

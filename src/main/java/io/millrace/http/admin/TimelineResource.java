@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.TopicRegistration;
@@ -8,7 +8,7 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.service.figures.LogTimes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -28,9 +28,9 @@ public final class TimelineResource {
 
     private final TopicViews views;
     private final LogTimes times;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
 
-    public TimelineResource(TopicViews views, LogTimes times, EveryNode nodes) {
+    public TimelineResource(TopicViews views, LogTimes times, ScatterGather nodes) {
         this.views = views;
         this.times = times;
         this.nodes = nodes;

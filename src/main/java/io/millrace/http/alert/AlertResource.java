@@ -3,7 +3,7 @@ package io.millrace.http.alert;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
@@ -16,7 +16,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.service.metadata.ConfigService;
 import io.vertx.core.Future;
@@ -32,8 +32,8 @@ public final class AlertResource {
     private static final long MAX_HOURS = 24 * 366;
     private static final long HOUR_MS = 3_600_000;
 
-    private final AlertBoard board;
-    private final AlertDelivery delivery;
+    private final AlertAggregator board;
+    private final AlertNotifier delivery;
     private final ConfigService configs;
     private final LongSupplier nowMs;
 
@@ -43,7 +43,7 @@ public final class AlertResource {
      * @param configs rejects changes if the broker's HTTP API is read-only
      * @param nowMs the wall clock
      */
-    public AlertResource(AlertBoard board, AlertDelivery delivery, ConfigService configs, LongSupplier nowMs) {
+    public AlertResource(AlertAggregator board, AlertNotifier delivery, ConfigService configs, LongSupplier nowMs) {
         this.board = board;
         this.delivery = delivery;
         this.configs = configs;
@@ -54,7 +54,7 @@ public final class AlertResource {
         routes.get(
                         "/admin/alerts",
                         onCluster(DESCRIBE),
-                        request -> board.standing().map(AlertBoard.Findings::reply))
+                        request -> board.standing().map(AlertAggregator.Findings::reply))
                 .get("/admin/alerts/receivers", onCluster(DESCRIBE), request -> receivers())
                 .post("/admin/alerts/test", onCluster(ALTER), request -> test())
                 .post("/admin/alerts/mutes", onCluster(ALTER), this::mute)
@@ -71,7 +71,7 @@ public final class AlertResource {
     private Future<ApiReply> test() {
         return delivery.tryOut().map(outcomes -> {
             if (outcomes.isEmpty()) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE,
                         "No alert receiver is configured. Set alert.webhook.url, or alert.mail.server and alert.mail.to.");
             }

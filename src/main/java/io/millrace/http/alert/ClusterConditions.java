@@ -27,7 +27,7 @@ final class ClusterConditions {
 
     private final long afterMs;
     private final ToIntFunction<TopicRegistration> minInsyncReplicas;
-    private final LastingStates lasting = new LastingStates();
+    private final ConditionAges lasting = new ConditionAges();
     private volatile List<JsonObject> found = List.of();
 
     /**

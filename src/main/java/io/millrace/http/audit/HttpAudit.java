@@ -1,17 +1,17 @@
 package io.millrace.http.audit;
 
-import io.millrace.audit.AuditTrail;
+import io.millrace.audit.AuditAction;
+import io.millrace.audit.AuditLog;
+import io.millrace.audit.AuditOutcome;
 import io.millrace.audit.AuditedCaller;
-import io.millrace.audit.Deed;
-import io.millrace.audit.Ending;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.Route;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.StreamRoute;
 import io.millrace.security.access.Caller;
 import io.vertx.core.Future;
@@ -35,9 +35,9 @@ public final class HttpAudit {
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
 
-    private final AuditTrail trail;
+    private final AuditLog trail;
 
-    public HttpAudit(AuditTrail trail) {
+    public HttpAudit(AuditLog trail) {
         this.trail = trail;
     }
 
@@ -95,31 +95,31 @@ public final class HttpAudit {
                         route,
                         request,
                         Buffer.buffer(),
-                        failure instanceof RequestRefused refused
+                        failure instanceof RequestRejectedException refused
                                 ? ending(refused.problem())
-                                : Ending.failed(ProblemCode.INTERNAL.name())));
+                                : AuditOutcome.failed(ProblemCode.INTERNAL.name())));
     }
 
-    private void note(AuditedCaller who, Route route, ApiRequest request, Buffer reply, Ending ending) {
-        Asked asked = asked(route, request.path(), request.query());
-        if (!trail.keeps(asked.kind()) && !ending.isRefusal()) {
+    private void note(AuditedCaller who, Route route, ApiRequest request, Buffer reply, AuditOutcome auditOutcome) {
+        AuditedHttpRequest auditedHttpRequest = asked(route, request.path(), request.query());
+        if (!trail.keeps(auditedHttpRequest.kind()) && !auditOutcome.isRefusal()) {
             return;
         }
         try {
-            boolean speaks = asked.kind().isChange();
+            boolean speaks = auditedHttpRequest.kind().isChange();
             JsonObject body = speaks ? json(request.body()) : new JsonObject();
             JsonObject answer = speaks ? json(reply) : new JsonObject();
-            List<Deed> people = PeopleDeeds.of(asked, body, answer, ending);
+            List<AuditAction> people = AccessAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome);
             String requestId = request.header("x-request-id");
-            (people.isEmpty() ? RouteDeeds.of(asked, body, answer, ending) : people)
-                    .forEach(deed -> trail.note(who, deed, requestId));
+            (people.isEmpty() ? RouteAuditEvents.of(auditedHttpRequest, body, answer, auditOutcome) : people)
+                    .forEach(auditAction -> trail.note(who, auditAction, requestId));
         } catch (RuntimeException bug) { // The client still gets its response.
-            log.error("Failed to record an audit event for {}", asked.name(), bug);
+            log.error("Failed to record an audit event for {}", auditedHttpRequest.name(), bug);
         }
     }
 
-    private void note(AuditedCaller who, List<Deed> deeds) {
-        deeds.forEach(deed -> trail.note(who, deed, ""));
+    private void note(AuditedCaller who, List<AuditAction> deeds) {
+        deeds.forEach(auditAction -> trail.note(who, auditAction, ""));
     }
 
     /** Records a request that is rejected before its body is read. Hidden resources are rejected as not found. */
@@ -130,15 +130,16 @@ public final class HttpAudit {
             Map<String, String> query,
             Problem problem) {
         if (trail.isOn()) {
-            Asked asked = Asked.of(endpoint, path, query, endpoint.needs().of(path, query));
+            AuditedHttpRequest auditedHttpRequest = AuditedHttpRequest.of(
+                    endpoint, path, query, endpoint.needs().of(path, query));
             boolean hidden = problem.code().status() == NOT_FOUND;
             note(
                     who,
-                    RouteDeeds.of(
-                            asked,
+                    RouteAuditEvents.of(
+                            auditedHttpRequest,
                             new JsonObject(),
                             new JsonObject(),
-                            hidden ? Ending.refused(problem.code().name()) : ending(problem)));
+                            hidden ? AuditOutcome.refused(problem.code().name()) : ending(problem)));
         }
     }
 
@@ -152,18 +153,18 @@ public final class HttpAudit {
             StreamRoute stream,
             Map<String, String> path,
             Map<String, String> query,
-            List<Right> granted) {
-        Set<Right> rights = new LinkedHashSet<>(stream.needs().of(path, query));
+            List<RoutePermission> granted) {
+        Set<RoutePermission> rights = new LinkedHashSet<>(stream.needs().of(path, query));
         rights.addAll(granted);
-        Asked asked = Asked.of(stream, path, query, List.copyOf(rights));
-        if (trail.keeps(asked.kind())) {
-            note(who, RouteDeeds.of(asked, new JsonObject(), new JsonObject(), Ending.DONE));
+        AuditedHttpRequest auditedHttpRequest = AuditedHttpRequest.of(stream, path, query, List.copyOf(rights));
+        if (trail.keeps(auditedHttpRequest.kind())) {
+            note(who, RouteAuditEvents.of(auditedHttpRequest, new JsonObject(), new JsonObject(), AuditOutcome.DONE));
         }
     }
 
-    private static Asked asked(Route route, Map<String, String> path, Map<String, String> query) {
+    private static AuditedHttpRequest asked(Route route, Map<String, String> path, Map<String, String> query) {
         boolean tries = query.containsKey("dry_run") && !"false".equals(query.get("dry_run"));
-        return new Asked(
+        return new AuditedHttpRequest(
                 route.method().name(),
                 route.path(),
                 path,
@@ -172,15 +173,15 @@ public final class HttpAudit {
                 route.needs().of(path, query));
     }
 
-    private static Ending ending(int status) {
-        return status < FIRST_ERROR ? Ending.DONE : Ending.failed(Integer.toString(status));
+    private static AuditOutcome ending(int status) {
+        return status < FIRST_ERROR ? AuditOutcome.DONE : AuditOutcome.failed(Integer.toString(status));
     }
 
-    private static Ending ending(Problem problem) {
+    private static AuditOutcome ending(Problem problem) {
         int status = problem.code().status();
         return status == FORBIDDEN || status == UNAUTHORIZED
-                ? Ending.refused(problem.code().name())
-                : Ending.failed(problem.code().name());
+                ? AuditOutcome.refused(problem.code().name())
+                : AuditOutcome.failed(problem.code().name());
     }
 
     private static JsonObject json(Buffer body) {

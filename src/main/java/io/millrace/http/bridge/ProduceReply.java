@@ -3,7 +3,7 @@ package io.millrace.http.bridge;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.http.ApiReply;
-import io.millrace.http.Dialect;
+import io.millrace.http.ErrorFormat;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.Problems;
@@ -24,12 +24,12 @@ final class ProduceReply {
     private ProduceReply() {}
 
     static ApiReply of(
-            TopicRegistration topic, EncodedRecords encoded, List<Outcome<Placed>> outcomes, Dialect dialect) {
+            TopicRegistration topic, EncodedRecords encoded, List<Outcome<Placed>> outcomes, ErrorFormat errorFormat) {
         List<IncomingRecord> records = encoded.records();
         JsonArray offsets = new JsonArray();
         for (int index = 0; index < outcomes.size(); index++) {
-            JsonObject answer = toJson(outcomes.get(index), dialect);
-            if (dialect == Dialect.STRIMZI && answer.containsKey("message")) {
+            JsonObject answer = toJson(outcomes.get(index), errorFormat);
+            if (errorFormat == ErrorFormat.STRIMZI && answer.containsKey("message")) {
                 records.get(index)
                         .partition()
                         .filter(partition -> partition >= topic.partitions().size())
@@ -39,7 +39,7 @@ final class ProduceReply {
             offsets.add(answer);
         }
         JsonObject body = new JsonObject().put("offsets", offsets);
-        if (dialect == Dialect.CONFLUENT || encoded.valueSchema().isPresent()) {
+        if (errorFormat == ErrorFormat.CONFLUENT || encoded.valueSchema().isPresent()) {
             body.put("key_schema_id", encoded.keySchema().orElse(null))
                     .put("value_schema_id", encoded.valueSchema().orElse(null));
         }
@@ -55,8 +55,8 @@ final class ProduceReply {
                 + topic.partitions().size() + " is not present in metadata after 10000 ms.";
     }
 
-    private static JsonObject toJson(Outcome<Placed> outcome, Dialect dialect) {
-        boolean everyField = dialect == Dialect.CONFLUENT;
+    private static JsonObject toJson(Outcome<Placed> outcome, ErrorFormat errorFormat) {
+        boolean everyField = errorFormat == ErrorFormat.CONFLUENT;
         if (outcome instanceof Outcome.Done<Placed> done) {
             JsonObject placed = new JsonObject()
                     .put("partition", done.value().partition())
@@ -65,7 +65,7 @@ final class ProduceReply {
         }
         Problem problem = Problems.of(((Outcome.Refused<Placed>) outcome).refusal());
         JsonObject nowhere = everyField ? new JsonObject().putNull("partition").putNull("offset") : new JsonObject();
-        return nowhere.put("error_code", problem.codeIn(dialect))
+        return nowhere.put("error_code", problem.codeIn(errorFormat))
                 .put(everyField ? "error" : "message", problem.detail());
     }
 }

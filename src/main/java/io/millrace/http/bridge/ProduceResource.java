@@ -5,7 +5,7 @@ import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.WRITE;
 
 import io.millrace.cluster.TopicRegistration;
@@ -13,15 +13,15 @@ import io.millrace.common.Outcome;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BodySchema;
-import io.millrace.http.Dialect;
+import io.millrace.http.ErrorFormat;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StrimziValidation;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.decoding.EncodedRecords;
-import io.millrace.http.decoding.RecordEncoding;
+import io.millrace.http.decoding.RecordEncoder;
 import io.millrace.http.decoding.SchemaFields;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.IncomingRecord;
@@ -42,9 +42,9 @@ public final class ProduceResource {
 
     private final TopicAutoCreation topics;
     private final RecordProducer producer;
-    private final RecordEncoding encoding;
+    private final RecordEncoder encoding;
 
-    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, RecordEncoding encoding) {
+    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, RecordEncoder encoding) {
         this.encoding = encoding;
         this.topics = topics;
         this.producer = producer;
@@ -80,7 +80,7 @@ public final class ProduceResource {
     private Future<ApiReply> produce(ApiRequest request, Optional<Integer> partition) {
         EmbeddedFormat format = EmbeddedFormat.ofBody(request.mediaType());
         boolean async = request.querySwitch("async");
-        boolean valuesNeeded = request.dialect() == Dialect.STRIMZI;
+        boolean valuesNeeded = request.dialect() == ErrorFormat.STRIMZI;
         List<IncomingRecord> read = RecordParser.records(request.body().getBytes(), format, valuesNeeded);
         List<IncomingRecord> records = partition.isEmpty()
                 ? read
@@ -95,18 +95,19 @@ public final class ProduceResource {
                         .compose(encoded -> produce(topic, encoded, request.dialect(), async)));
     }
 
-    private Future<ApiReply> produce(TopicRegistration topic, EncodedRecords records, Dialect dialect, boolean async) {
+    private Future<ApiReply> produce(
+            TopicRegistration topic, EncodedRecords records, ErrorFormat errorFormat, boolean async) {
         Future<List<Outcome<Placed>>> produced = producer.produce(topic, records.records());
         if (async) {
             produced.onSuccess(outcomes -> logRefusals(topic, outcomes));
             return Future.succeededFuture(ApiReply.noContent());
         }
-        return produced.map(outcomes -> ProduceReply.of(topic, records, outcomes, dialect));
+        return produced.map(outcomes -> ProduceReply.of(topic, records, outcomes, errorFormat));
     }
 
     private static IncomingRecord on(IncomingRecord record, Optional<Integer> partition) {
         if (record.partition().isPresent()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNKNOWN_FIELD,
                     "The partition is specified both in the path and in a record. Remove one of them.",
                     StrimziValidation.unknownProperty("partition"));

@@ -1,6 +1,6 @@
 package io.millrace.http.bridge;
 
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.PartitionRegistration;
@@ -10,15 +10,15 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.RecordReading;
-import io.millrace.http.decoding.SchemaNeeded;
-import io.millrace.http.records.BatchUnpacking;
+import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.RecordArray;
 import io.millrace.service.data.FetchCommand;
 import io.millrace.service.data.FetchCommand.PartitionRead;
@@ -68,10 +68,10 @@ public final class RecordResource {
     private Future<ApiReply> read(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         PartitionRegistration partition = views.partition(request);
-        EmbeddedFormat format = Accepted.format(request);
+        EmbeddedFormat format = ReadOptionsParser.format(request);
         int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
         int timeoutMs = (int) request.queryNumber("timeout", 0, 0, MAX_TIMEOUT_MS);
-        FetchIsolation isolation = Accepted.isolation(request.queryParameter("isolation_level"));
+        FetchIsolation isolation = ReadOptionsParser.isolation(request.queryParameter("isolation_level"));
         PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition.partition(), -1);
         return startOffset(request, place, isolation).compose(offset -> {
             FetchCommand command = new FetchCommand(
@@ -81,10 +81,11 @@ public final class RecordResource {
                     timeoutMs,
                     List.of(new PartitionRead(
                             topic.id(), topic.name(), partition.partition(), offset, maxBytes, -1, -1)));
-            RecordReading reading = new RecordReading(SubjectAccess.seen(schemas, request.rights()), format);
+            RecordFormatConverter reading =
+                    new RecordFormatConverter(SubjectAccess.seen(schemas, request.rights()), format);
             return reading.withSchemas(() -> reads.read(command, memory, outcomes -> {
-                BatchUnpacking unpacking =
-                        new BatchUnpacking(place.topic(), place.partition(), offset, Problems.valueOf(outcomes.get(0)));
+                FetchedRecordExtractor unpacking = new FetchedRecordExtractor(
+                        place.topic(), place.partition(), offset, Problems.valueOf(outcomes.get(0)));
                 return reply(unpacking, reading, format, maxBytes);
             }));
         });
@@ -93,7 +94,8 @@ public final class RecordResource {
     private Future<Long> startOffset(ApiRequest request, PartitionRef place, FetchIsolation isolation) {
         if (request.query().containsKey("offset")) {
             if (request.query().containsKey("timestamp")) {
-                throw new RequestRefused(ProblemCode.BAD_PARAMETER, "Specify either offset or timestamp, not both.");
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER, "Specify either offset or timestamp, not both.");
             }
             return Future.succeededFuture(request.queryNumber("offset", 0, 0, Long.MAX_VALUE));
         }
@@ -109,11 +111,13 @@ public final class RecordResource {
     }
 
     private static ApiReply reply(
-            BatchUnpacking unpacking, RecordReading reading, EmbeddedFormat format, int maxBytes) {
+            FetchedRecordExtractor unpacking, RecordFormatConverter reading, EmbeddedFormat format, int maxBytes) {
         RecordArray records = new RecordArray(format, maxBytes);
         try {
             unpacking.forEach(record -> records.add(reading.read(record)));
-        } catch (SchemaNeeded needed) { // Return the records read so far. The next request starts at this record.
+        } catch (
+                SchemaNotLoadedException
+                        needed) { // Return the records read so far. The next request starts at this record.
             if (records.count() == 0) {
                 throw needed;
             }

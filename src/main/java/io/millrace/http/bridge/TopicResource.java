@@ -4,9 +4,9 @@ import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.settings;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
-import static io.millrace.http.Needs.NOTHING;
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.NOTHING;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.ClusterView;
@@ -19,7 +19,7 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problems;
-import io.millrace.http.Right;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.security.access.Operation;
@@ -108,7 +108,7 @@ public final class TopicResource {
     private Future<ApiReply> describe(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
         JsonObject described = new JsonObject().put("name", topic.name());
-        if (request.rights().have(Right.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
+        if (request.rights().have(RoutePermission.onTopic(Operation.DESCRIBE_CONFIGS, topic.name()))) {
             JsonObject settings = new JsonObject();
             for (ConfigValue value : configs.effective(topic).describe()) {
                 settings.put(value.key().name(), value.value().orElse(null));

@@ -5,9 +5,9 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
@@ -30,11 +30,11 @@ public final class TopicViews {
     }
 
     /** Returns the named topic, which must exist and be visible to the caller. */
-    public TopicRegistration topic(String name, Rights rights) {
+    public TopicRegistration topic(String name, CallerPermissions callerPermissions) {
         return cluster.image()
-                .seenBy(rights.access())
+                .seenBy(callerPermissions.access())
                 .topic(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
@@ -44,7 +44,7 @@ public final class TopicViews {
         TopicRegistration topic = topic(request);
         int number = request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND);
         if (number < 0 || number >= topic.partitions().size()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.PARTITION_NOT_FOUND,
                     "Partition " + number + " of topic '" + topic.name() + "' does not exist. The partition count is "
                             + topic.partitions().size() + ".",

@@ -4,14 +4,14 @@ import io.millrace.common.Outcome;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.CallerHeaders;
 import io.millrace.peer.PeerCalls;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.vertx.core.Future;
 import java.util.Map;
@@ -29,11 +29,11 @@ public final class ForwardedRequests {
 
     private final PeerCalls peers;
     private final int nodeId;
-    private final AccessControl access;
+    private final AclAuthorizer access;
     private final Map<String, ApiHandler> handlers = new ConcurrentHashMap<>();
 
     /** @param access authorizes the callers of requests forwarded by other brokers */
-    public ForwardedRequests(PeerCalls peers, int nodeId, AccessControl access) {
+    public ForwardedRequests(PeerCalls peers, int nodeId, AclAuthorizer access) {
         this.access = access;
         this.peers = peers;
         this.nodeId = nodeId;
@@ -46,7 +46,7 @@ public final class ForwardedRequests {
 
     /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
-        return peers.serve(ForwardCall.KIND, call -> {
+        return peers.serve(ForwardRpc.KIND, call -> {
             ApiHandler handler = handlers.get(call.handler());
             return handler == null
                     ? Future.succeededFuture(Outcome.done(new Problem(
@@ -60,12 +60,12 @@ public final class ForwardedRequests {
     /** Internal requests have no caller. */
     private ApiRequest ofSender(ApiRequest request) {
         Caller caller = CallerHeaders.read(request);
-        return caller.principal().isEmpty() ? request : request.by(Rights.of(caller, access));
+        return caller.principal().isEmpty() ? request : request.by(CallerPermissions.of(caller, access));
     }
 
     private static Future<ApiReply> answered(ApiHandler handler, ApiRequest request) {
         return Future.succeededFuture(request).compose(handler::handle).otherwise(failure -> {
-            if (failure instanceof RequestRefused refused) {
+            if (failure instanceof RequestRejectedException refused) {
                 return refused.problem().toReply(request.dialect());
             }
             log.error("{} {} failed", request.method(), request.target(), failure);
@@ -95,7 +95,7 @@ public final class ForwardedRequests {
         if (node == nodeId && own != null) {
             return answered(own, request);
         }
-        return peers.call(node, ForwardCall.KIND, new ForwardCall(name, request), timeoutMs)
+        return peers.call(node, ForwardRpc.KIND, new ForwardRpc(name, request), timeoutMs)
                 .map(Problems::valueOf);
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import java.util.Collections;
 import java.util.List;
 
@@ -18,7 +18,7 @@ final class Outcomes {
                     : Collections.nCopies(
                             count,
                             Outcome.refused(
-                                    Refusal.Reason.UNKNOWN_SERVER_ERROR,
+                                    OperationError.Reason.UNKNOWN_SERVER_ERROR,
                                     "A broker returned " + outcomes.size() + " results for " + count + " requests."));
         }
         return Collections.nCopies(

@@ -1,7 +1,7 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.peer.PeerCodec;
 import java.io.DataInput;
@@ -102,9 +102,9 @@ final class PeerFields {
                 if (outcome instanceof Outcome.Done<T> done) {
                     codec.write(out, done.value());
                 } else {
-                    Refusal refusal = ((Outcome.Refused<T>) outcome).refusal();
-                    writeText(out, refusal.reason().name());
-                    writeText(out, refusal.message());
+                    OperationError operationError = ((Outcome.Refused<T>) outcome).refusal();
+                    writeText(out, operationError.reason().name());
+                    writeText(out, operationError.message());
                 }
             }
 
@@ -119,12 +119,12 @@ final class PeerFields {
     }
 
     /** A newer broker may send unknown reasons. */
-    private static Refusal.Reason reason(String name) {
-        for (Refusal.Reason reason : Refusal.Reason.values()) {
+    private static OperationError.Reason reason(String name) {
+        for (OperationError.Reason reason : OperationError.Reason.values()) {
             if (reason.name().equals(name)) {
                 return reason;
             }
         }
-        return Refusal.Reason.UNKNOWN_SERVER_ERROR;
+        return OperationError.Reason.UNKNOWN_SERVER_ERROR;
     }
 }

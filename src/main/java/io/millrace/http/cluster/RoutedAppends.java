@@ -2,7 +2,7 @@ package io.millrace.http.cluster;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Outcome;
-import io.millrace.http.cluster.LeaderGroups.Place;
+import io.millrace.http.cluster.PartitionsByLeader.Place;
 import io.millrace.peer.PeerCalls;
 import io.millrace.peer.PeerRequest;
 import io.millrace.service.data.AppendCommand;
@@ -21,21 +21,21 @@ public final class RoutedAppends {
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
-    private final PeerRequest<AppendCall, List<Outcome<AppendReply>>> kind;
+    private final PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind;
 
     /** Creates an instance for HTTP clients. */
     public RoutedAppends(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        this(own, cluster, peers, nodeId, AppendCall.KIND);
+        this(own, cluster, peers, nodeId, AppendRpc.KIND);
     }
 
     /** Creates an instance for internal writes. */
     public static RoutedAppends ofNodes(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        return new RoutedAppends(own, cluster, peers, nodeId, AppendCall.OF_NODES);
+        return new RoutedAppends(own, cluster, peers, nodeId, AppendRpc.OF_NODES);
     }
 
     /** Creates an instance for the audit log. */
     public static RoutedAppends ofAudit(ProduceService own, ClusterView cluster, PeerCalls peers, int nodeId) {
-        return new RoutedAppends(own, cluster, peers, nodeId, AppendCall.OF_AUDIT);
+        return new RoutedAppends(own, cluster, peers, nodeId, AppendRpc.OF_AUDIT);
     }
 
     private RoutedAppends(
@@ -43,7 +43,7 @@ public final class RoutedAppends {
             ClusterView cluster,
             PeerCalls peers,
             int nodeId,
-            PeerRequest<AppendCall, List<Outcome<AppendReply>>> kind) {
+            PeerRequest<AppendRpc, List<Outcome<AppendReply>>> kind) {
         this.kind = kind;
         this.own = own;
         this.cluster = cluster;
@@ -61,7 +61,7 @@ public final class RoutedAppends {
 
     /** Appends each command to its partition, non-transactionally. The outcomes are in command order. */
     public Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs) {
-        LeaderGroups groups = LeaderGroups.of(
+        PartitionsByLeader groups = PartitionsByLeader.of(
                 cluster.image(),
                 nodeId,
                 commands.stream()
@@ -79,7 +79,7 @@ public final class RoutedAppends {
         if (node == nodeId) {
             return appendHere(commands, acks, timeoutMs);
         }
-        return peers.call(node, kind, new AppendCall(acks, timeoutMs, commands), timeoutMs + ANSWER_GRACE_MS)
+        return peers.call(node, kind, new AppendRpc(acks, timeoutMs, commands), timeoutMs + ANSWER_GRACE_MS)
                 .map(outcome -> Outcomes.spread(outcome, commands.size()));
     }
 

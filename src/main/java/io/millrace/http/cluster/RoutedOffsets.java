@@ -2,7 +2,7 @@ package io.millrace.http.cluster;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Outcome;
-import io.millrace.http.cluster.LeaderGroups.Place;
+import io.millrace.http.cluster.PartitionsByLeader.Place;
 import io.millrace.peer.PeerCalls;
 import io.millrace.service.data.OffsetService;
 import io.millrace.service.data.OffsetService.OffsetQuery;
@@ -28,17 +28,17 @@ public final class RoutedOffsets {
     /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return peers.serve(
-                OffsetCall.KIND,
+                OffsetLookupRpc.KIND,
                 call -> own.find(call.partition(), call.query()).map(outcome -> outcome.map(found -> found)));
     }
 
     /** Returns the offset, or -1 if there is none. */
     public Future<Outcome<Long>> find(PartitionRef partition, OffsetQuery query) {
         Place place = new Place(partition.topicId(), partition.topic(), partition.partition());
-        int leader = LeaderGroups.leaderOf(cluster.image(), nodeId, place);
+        int leader = PartitionsByLeader.leaderOf(cluster.image(), nodeId, place);
         return (leader == nodeId
                         ? own.find(partition, query)
-                        : peers.call(leader, OffsetCall.KIND, new OffsetCall(partition, query), TIMEOUT_MS))
+                        : peers.call(leader, OffsetLookupRpc.KIND, new OffsetLookupRpc(partition, query), TIMEOUT_MS))
                 .map(outcome -> outcome.map(found -> found.offset()));
     }
 }

@@ -2,10 +2,10 @@ package io.millrace.http.cluster;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.cluster.LeaderGroups.Place;
+import io.millrace.http.cluster.PartitionsByLeader.Place;
 import io.millrace.peer.PeerCalls;
 import io.millrace.record.RecordSlice;
 import io.millrace.service.data.FetchCommand;
@@ -49,9 +49,8 @@ public final class RoutedReads {
     /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         return Future.all(
-                        peers.serve(ReadCall.KIND, command -> readHere(command).map(Outcome::done)),
-                        peers.serve(
-                                ReadCall.AWAIT, command -> awaitHere(command).map(Outcome::done)))
+                        peers.serve(ReadRpc.KIND, command -> readHere(command).map(Outcome::done)),
+                        peers.serve(ReadRpc.AWAIT, command -> awaitHere(command).map(Outcome::done)))
                 .mapEmpty();
     }
 
@@ -64,7 +63,7 @@ public final class RoutedReads {
         return awaitInTurns(groups(command), command, clock.nowNanos() + command.maxWaitMs() * 1_000_000L);
     }
 
-    private Future<Integer> awaitInTurns(LeaderGroups groups, FetchCommand command, long deadlineNanos) {
+    private Future<Integer> awaitInTurns(PartitionsByLeader groups, FetchCommand command, long deadlineNanos) {
         long leftMs = Math.max(0, (deadlineNanos - clock.nowNanos()) / 1_000_000);
         boolean alone = groups.indexesByNode().size() == 1;
         return news(groups, command, (int) (alone ? leftMs : Math.min(leftMs, TURN_MS)))
@@ -74,7 +73,7 @@ public final class RoutedReads {
     }
 
     /** Returns the result of the first broker that has data within the wait time, without waiting for the others. */
-    private Future<Integer> news(LeaderGroups groups, FetchCommand command, int waitMs) {
+    private Future<Integer> news(PartitionsByLeader groups, FetchCommand command, int waitMs) {
         Promise<Integer> heard = Promise.promise();
         List<Future<?>> calls = new ArrayList<>();
         groups.indexesByNode()
@@ -91,7 +90,7 @@ public final class RoutedReads {
     private Future<Integer> awaitOn(int node, FetchCommand command) {
         return node == nodeId
                 ? awaitHere(command)
-                : peers.call(node, ReadCall.AWAIT, command, command.maxWaitMs() + ANSWER_GRACE_MS)
+                : peers.call(node, ReadRpc.AWAIT, command, command.maxWaitMs() + ANSWER_GRACE_MS)
                         .map(outcome -> outcome instanceof Outcome.Done<Integer> done ? done.value() : REFUSED);
     }
 
@@ -112,20 +111,20 @@ public final class RoutedReads {
     }
 
     /** Reads the available data of each partition. Returns one outcome per read, in order. */
-    public Future<List<Outcome<ReadPartition>>> read(FetchCommand command) {
-        LeaderGroups groups = groups(command);
+    public Future<List<Outcome<InMemoryFetchResult>>> read(FetchCommand command) {
+        PartitionsByLeader groups = groups(command);
         return groups.ask((node, indexes) -> readOn(node, part(groups, command, indexes, 0)));
     }
 
     /** Waits, reads and builds a response. Memory is reserved only once data is available. */
     public <T> Future<T> read(
-            FetchCommand command, HttpMemory memory, Function<List<Outcome<ReadPartition>>, T> answer) {
+            FetchCommand command, HttpMemory memory, Function<List<Outcome<InMemoryFetchResult>>, T> answer) {
         return await(command) // The records are briefly held twice: as batches and in the response.
                 .compose(bytes -> memory.during(2L * bytes, () -> read(command).map(answer)));
     }
 
-    private LeaderGroups groups(FetchCommand command) {
-        return LeaderGroups.of(
+    private PartitionsByLeader groups(FetchCommand command) {
+        return PartitionsByLeader.of(
                 cluster.image(),
                 nodeId,
                 command.reads().stream()
@@ -133,40 +132,42 @@ public final class RoutedReads {
                         .toList());
     }
 
-    private static FetchCommand part(LeaderGroups groups, FetchCommand command, List<Integer> indexes, int waitMs) {
+    private static FetchCommand part(
+            PartitionsByLeader groups, FetchCommand command, List<Integer> indexes, int waitMs) {
         List<PartitionRead> reads = indexes.stream().map(command.reads()::get).toList();
         int maxBytes = Math.max(1, command.maxBytes() / groups.indexesByNode().size());
         return new FetchCommand(command.isolation(), command.minBytes(), maxBytes, waitMs, reads);
     }
 
-    private Future<List<Outcome<ReadPartition>>> readOn(int node, FetchCommand command) {
+    private Future<List<Outcome<InMemoryFetchResult>>> readOn(int node, FetchCommand command) {
         if (node == nodeId) {
             return readHere(command);
         }
-        return peers.call(node, ReadCall.KIND, command, command.maxWaitMs() + ANSWER_GRACE_MS)
+        return peers.call(node, ReadRpc.KIND, command, command.maxWaitMs() + ANSWER_GRACE_MS)
                 .map(outcome -> Outcomes.spread(outcome, command.reads().size()));
     }
 
-    private Future<List<Outcome<ReadPartition>>> readHere(FetchCommand command) {
+    private Future<List<Outcome<InMemoryFetchResult>>> readHere(FetchCommand command) {
         return own.fetch(command)
                 .map(outcomes -> outcomes.stream().map(RoutedReads::inMemory).toList());
     }
 
     /** Copies the fetched data from its file into memory and closes the slice. */
-    private static Outcome<ReadPartition> inMemory(Outcome<FetchedPartition> outcome) {
+    private static Outcome<InMemoryFetchResult> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
             return new Outcome.Refused<>(((Outcome.Refused<FetchedPartition>) outcome).refusal());
         }
         FetchedPartition found = done.value();
         try (RecordSlice slice = found.records()) {
-            return Outcome.done(new ReadPartition(
+            return Outcome.done(new InMemoryFetchResult(
                     found.highWatermark(),
                     found.lastStableOffset(),
                     found.logStartOffset(),
                     found.aborted(),
                     RecordSlice.copyOf(slice)));
         } catch (IOException failure) {
-            return Outcome.refused(Refusal.Reason.STORAGE_ERROR, "Failed to read records: " + failure.getMessage());
+            return Outcome.refused(
+                    OperationError.Reason.STORAGE_ERROR, "Failed to read records: " + failure.getMessage());
         }
     }
 }

@@ -1,20 +1,20 @@
 package io.millrace.http.cluster;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.share.Acknowledgement;
 import io.millrace.coordinator.share.AcquiredRun;
-import io.millrace.http.cluster.LeaderGroups.Place;
+import io.millrace.http.cluster.PartitionsByLeader.Place;
 import io.millrace.peer.PeerCalls;
 import io.millrace.record.RecordSlice;
-import io.millrace.share.SharePlace;
+import io.millrace.share.SessionlessShareRequest;
+import io.millrace.share.SessionlessShareService;
+import io.millrace.share.ShareFetchParams;
+import io.millrace.share.ShareFetchResult;
+import io.millrace.share.SharePartitionId;
 import io.millrace.share.ShareReply;
-import io.millrace.share.ShareVisit;
-import io.millrace.share.ShareVisits;
-import io.millrace.share.ShareWishes;
-import io.millrace.share.SharedRecords;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,12 +35,12 @@ public final class RoutedShares {
     private static final int ANSWER_GRACE_MS = 7_000;
     private static final int BATCH_SIZE = 500;
 
-    private final ShareVisits own;
+    private final SessionlessShareService own;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
 
-    public RoutedShares(ShareVisits own, ClusterView cluster, PeerCalls peers, int nodeId) {
+    public RoutedShares(SessionlessShareService own, ClusterView cluster, PeerCalls peers, int nodeId) {
         this.own = own;
         this.cluster = cluster;
         this.peers = peers;
@@ -54,25 +54,28 @@ public final class RoutedShares {
      * @param acknowledged the acknowledgement results; no error means that they were stored
      */
     public record Visited(
-            int lockMs, Map<SharePlace, Optional<Refusal>> acknowledged, List<VisitedPartition> partitions) {}
+            int lockMs,
+            Map<SharePartitionId, Optional<OperationError>> acknowledged,
+            List<VisitedPartition> partitions) {}
 
     /**
      * The records of one partition. Immutable by convention: the buffer is never modified.
      *
      * @param batches may contain records that were not acquired
      */
-    public record VisitedPartition(SharePlace place, ByteBuffer batches, List<AcquiredRun> acquired) {}
+    public record VisitedPartition(SharePartitionId place, ByteBuffer batches, List<AcquiredRun> acquired) {}
 
     /** Returns fetch options with a strict record limit. */
-    public static ShareWishes wishes(int maxWaitMs, int maxBytes, int maxRecords) {
-        return new ShareWishes(maxWaitMs, 1, maxBytes, maxRecords, BATCH_SIZE, true);
+    public static ShareFetchParams wishes(int maxWaitMs, int maxBytes, int maxRecords) {
+        return new ShareFetchParams(maxWaitMs, 1, maxBytes, maxRecords, BATCH_SIZE, true);
     }
 
     /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
         Future<Void> reopening = peers.serve(
-                ReopenCall.KIND, call -> own.reopen(call.groupId(), call.place(), call.offsets(), call.times()));
-        return reopening.compose(served -> peers.serve(ShareCall.KIND, call -> {
+                ShareRedeliveryRpc.KIND,
+                call -> own.reopen(call.groupId(), call.place(), call.offsets(), call.times()));
+        return reopening.compose(served -> peers.serve(ShareFetchRpc.KIND, call -> {
             if (call.leaves()) {
                 own.leave(call.visit().groupId(), call.visit().memberId());
                 return Future.succeededFuture(Outcome.done(nothing()));
@@ -86,16 +89,16 @@ public final class RoutedShares {
     }
 
     /** Returns the number of brokers that lead these partitions. */
-    public int leaders(List<SharePlace> places) {
+    public int leaders(List<SharePartitionId> places) {
         return byLeader(places).size();
     }
 
     /** Applies a consumer's acknowledgements and fetches records. The fetch limits are divided among the leaders. */
-    public Future<Visited> visit(ShareVisit visit, ShareWishes wishes) {
-        Set<SharePlace> all = new LinkedHashSet<>(visit.places());
+    public Future<Visited> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+        Set<SharePartitionId> all = new LinkedHashSet<>(visit.places());
         all.addAll(visit.acknowledgements().keySet());
-        Map<Integer, List<SharePlace>> leaders = byLeader(List.copyOf(all));
-        ShareWishes part = wishes(
+        Map<Integer, List<SharePartitionId>> leaders = byLeader(List.copyOf(all));
+        ShareFetchParams part = wishes(
                 wishes.maxWaitMs(),
                 parts(wishes.maxBytes(), leaders.size()),
                 parts(wishes.maxRecords(), leaders.size()));
@@ -109,10 +112,10 @@ public final class RoutedShares {
         return whole == 0 ? 0 : Math.max(1, whole / Math.max(1, count));
     }
 
-    private static ShareVisit part(ShareVisit visit, List<SharePlace> places) {
-        Map<SharePlace, List<Acknowledgement>> said = new HashMap<>(visit.acknowledgements());
+    private static SessionlessShareRequest part(SessionlessShareRequest visit, List<SharePartitionId> places) {
+        Map<SharePartitionId, List<Acknowledgement>> said = new HashMap<>(visit.acknowledgements());
         said.keySet().retainAll(new HashSet<>(places));
-        return new ShareVisit(
+        return new SessionlessShareRequest(
                 visit.groupId(),
                 visit.memberId(),
                 visit.client(),
@@ -121,7 +124,7 @@ public final class RoutedShares {
     }
 
     private static Visited together(List<Visited> answers) {
-        Map<SharePlace, Optional<Refusal>> acknowledged = new LinkedHashMap<>();
+        Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
         List<VisitedPartition> partitions = new ArrayList<>();
         int lockMs = 0;
         for (Visited answer : answers) {
@@ -133,62 +136,73 @@ public final class RoutedShares {
     }
 
     /** Immediately releases the records of a consumer that has left. */
-    public void leave(String groupId, String memberId, List<SharePlace> places) {
-        ShareVisit goodbye = new ShareVisit(groupId, memberId, "", List.of(), Map.of());
+    public void leave(String groupId, String memberId, List<SharePartitionId> places) {
+        SessionlessShareRequest goodbye = new SessionlessShareRequest(groupId, memberId, "", List.of(), Map.of());
         byLeader(places).keySet().forEach(node -> {
             if (node == nodeId) {
                 own.leave(groupId, memberId);
             } else {
                 // If the request is lost, the leader releases the records when their locks expire.
-                peers.call(node, ShareCall.KIND, new ShareCall(goodbye, ShareWishes.NOTHING, true), ANSWER_GRACE_MS);
+                peers.call(
+                        node,
+                        ShareFetchRpc.KIND,
+                        new ShareFetchRpc(goodbye, ShareFetchParams.NOTHING, true),
+                        ANSWER_GRACE_MS);
             }
         });
     }
 
     /** Redelivers acknowledged records to a group. Returns the log start offset. */
-    public Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
+    public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
         int leader = byLeader(List.of(place)).keySet().iterator().next();
         return leader == nodeId
                 ? own.reopen(groupId, place, offsets, times)
-                : peers.call(leader, ReopenCall.KIND, new ReopenCall(groupId, place, offsets, times), ANSWER_GRACE_MS);
+                : peers.call(
+                        leader,
+                        ShareRedeliveryRpc.KIND,
+                        new ShareRedeliveryRpc(groupId, place, offsets, times),
+                        ANSWER_GRACE_MS);
     }
 
-    private Map<Integer, List<SharePlace>> byLeader(List<SharePlace> places) {
-        Map<Integer, List<SharePlace>> leaders = new LinkedHashMap<>();
-        for (SharePlace place : places) {
-            int leader =
-                    LeaderGroups.leaderOf(cluster.image(), nodeId, new Place(place.topicId(), "", place.partition()));
+    private Map<Integer, List<SharePartitionId>> byLeader(List<SharePartitionId> places) {
+        Map<Integer, List<SharePartitionId>> leaders = new LinkedHashMap<>();
+        for (SharePartitionId place : places) {
+            int leader = PartitionsByLeader.leaderOf(
+                    cluster.image(), nodeId, new Place(place.topicId(), "", place.partition()));
             leaders.computeIfAbsent(leader, node -> new ArrayList<>()).add(place);
         }
         return leaders;
     }
 
-    private Future<Visited> visitOn(int node, ShareVisit visit, ShareWishes wishes) {
+    private Future<Visited> visitOn(int node, SessionlessShareRequest visit, ShareFetchParams wishes) {
         if (node == nodeId) {
             return visitHere(visit, wishes);
         }
         return peers.call(
-                        node, ShareCall.KIND, new ShareCall(visit, wishes, false), wishes.maxWaitMs() + ANSWER_GRACE_MS)
+                        node,
+                        ShareFetchRpc.KIND,
+                        new ShareFetchRpc(visit, wishes, false),
+                        wishes.maxWaitMs() + ANSWER_GRACE_MS)
                 .map(outcome -> outcome instanceof Outcome.Done<Visited> done
                         ? done.value()
                         : unanswered(visit, ((Outcome.Refused<Visited>) outcome).refusal()));
     }
 
-    private static Visited unanswered(ShareVisit visit, Refusal refusal) {
-        Map<SharePlace, Optional<Refusal>> acknowledged = new LinkedHashMap<>();
-        visit.acknowledgements().keySet().forEach(place -> acknowledged.put(place, Optional.of(refusal)));
+    private static Visited unanswered(SessionlessShareRequest visit, OperationError operationError) {
+        Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
+        visit.acknowledgements().keySet().forEach(place -> acknowledged.put(place, Optional.of(operationError)));
         return new Visited(0, acknowledged, List.of());
     }
 
-    private Future<Visited> visitHere(ShareVisit visit, ShareWishes wishes) {
+    private Future<Visited> visitHere(SessionlessShareRequest visit, ShareFetchParams wishes) {
         return own.visit(visit, wishes).map(RoutedShares::inMemory);
     }
 
     /** Omits partitions that returned no records, for any reason. The next fetch retries them. */
     private static Visited inMemory(ShareReply reply) {
         List<VisitedPartition> partitions = new ArrayList<>();
-        Map<SharePlace, Optional<Refusal>> acknowledged = new LinkedHashMap<>(reply.acknowledged());
-        for (SharedRecords records : reply.records()) {
+        Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>(reply.acknowledged());
+        for (ShareFetchResult records : reply.records()) {
             try (RecordSlice slice = records.records()) {
                 if (!records.acquired().isEmpty()) {
                     partitions.add(
@@ -198,7 +212,7 @@ public final class RoutedShares {
                 // The records are redelivered when their locks expire. An acknowledgement keeps its own result.
                 acknowledged.putIfAbsent(
                         records.place(),
-                        Optional.of(new Refusal(
+                        Optional.of(new OperationError(
                                 Reason.STORAGE_ERROR, "Failed to read records: " + unreadable.getMessage())));
             }
         }

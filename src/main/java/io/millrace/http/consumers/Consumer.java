@@ -2,16 +2,16 @@ package io.millrace.http.consumers;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.TopicPartition;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
-import io.millrace.http.PollClock;
-import io.millrace.http.Polls;
+import io.millrace.http.PollDeadline;
+import io.millrace.http.PollSequencer;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.RecordReading;
+import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.RecordArray;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.schema.SchemaLookup;
@@ -36,21 +36,21 @@ final class Consumer {
 
     final ConsumerSettings settings;
     final GroupMembership membership;
-    private final Beginnings beginnings;
+    private final InitialOffsets initialOffsets;
     final Positions positions;
-    private final PositionedReads reads;
+    private final ConsumerFetcher reads;
     /** Manually assigned partitions. If there are any, the consumer is not a group member. */
-    private final ChosenPartitions chosen;
+    private final ManualAssignment chosen;
 
     private Future<Void> beating = Future.succeededFuture();
-    private final Polls polls;
+    private final PollSequencer pollSequencer;
     private boolean closed;
     private boolean noteworthy;
     /**
      * The permissions of the last caller. Positions are neither initialized nor advanced in topics that it may not
      * read.
      */
-    Rights reader = Rights.OF_NODE;
+    CallerPermissions reader = CallerPermissions.OF_NODE;
 
     /** The principal that set the subscription, or empty if another broker received it. */
     private String subscriber = "";
@@ -77,15 +77,15 @@ final class Consumer {
         this.wanted = wanted;
         this.settings = ConsumerSettings.read(JsonFields.read(wanted.toBuffer()));
         this.membership = membership;
-        this.polls = new Polls(name);
-        this.chosen = new ChosenPartitions(cluster);
-        this.beginnings = new Beginnings(groupId, settings, groups, offsets);
-        this.positions = new Positions(groupId, settings, membership, groups, beginnings);
-        this.reads = new PositionedReads(
+        this.pollSequencer = new PollSequencer(name);
+        this.chosen = new ManualAssignment(cluster);
+        this.initialOffsets = new InitialOffsets(groupId, settings, groups, offsets);
+        this.positions = new Positions(groupId, settings, membership, groups, initialOffsets);
+        this.reads = new ConsumerFetcher(
                 settings,
                 positions,
                 reads,
-                new RecordReading(schemas.seenBy(membership::sees), settings.format()),
+                new RecordFormatConverter(schemas.seenBy(membership::sees), settings.format()),
                 memory);
     }
 
@@ -104,7 +104,7 @@ final class Consumer {
                 .put("topics", new JsonArray(membership.topics()))
                 .put("pattern", membership.pattern().orElse(null))
                 .put("places", places)
-                .put("ends", beginnings.note());
+                .put("ends", initialOffsets.note());
     }
 
     /** Returns whether any state in the snapshot has changed. */
@@ -124,7 +124,7 @@ final class Consumer {
             places.add(new TopicPartition(place.getString("topic"), place.getInteger("partition")));
         });
         chosen.choose(places);
-        beginnings.resume(note.getJsonArray("ends", new JsonArray())); // Older brokers do not write this field.
+        initialOffsets.resume(note.getJsonArray("ends", new JsonArray())); // Older brokers do not write this field.
     }
 
     boolean subscribed() {
@@ -132,7 +132,7 @@ final class Consumer {
     }
 
     boolean polling() {
-        return polls.isPolling();
+        return pollSequencer.isPolling();
     }
 
     boolean closed() {
@@ -169,18 +169,18 @@ final class Consumer {
 
     Future<Void> subscribe(List<String> topics, Optional<String> pattern) {
         if (!chosen.isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ALREADY_SUBSCRIBED,
                     "Consumer '" + name + "' has manually assigned partitions. Delete its subscription first.");
         }
         subscriber = reader.caller().principal();
         membership.subscribe(topics, pattern);
-        return beating.transform(told -> heartbeat()).eventually(beginnings::settled);
+        return beating.transform(told -> heartbeat()).eventually(initialOffsets::settled);
     }
 
     Future<Void> assign(Set<TopicPartition> partitions) {
         if (subscribed()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ALREADY_SUBSCRIBED,
                     "Consumer '" + name + "' is subscribed to topics. Delete its subscription first.");
         }
@@ -189,7 +189,7 @@ final class Consumer {
         Set<TopicIdPartition> now = chosen.places();
         positions.retain(now);
         lookAtEnds(now);
-        return beginnings.settled();
+        return initialOffsets.settled();
     }
 
     /** Failures are ignored. The first poll repeats the lookup and reports any error. */
@@ -242,14 +242,14 @@ final class Consumer {
     }
 
     /** Returns records, waiting for the first one until {@code clock} expires. */
-    Future<RecordArray> poll(String exchange, int maxBytes, PollClock clock) {
+    Future<RecordArray> poll(String exchange, int maxBytes, PollDeadline clock) {
         if (!subscribed() && chosen.isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.NOT_SUBSCRIBED,
                     "Consumer '" + name + "' is not subscribed to any topics or assigned any partitions.");
         }
         reader.requireAnyToRead(named(), subscriber);
-        return polls.poll(
+        return pollSequencer.poll(
                 exchange,
                 clock,
                 () -> positions
@@ -266,10 +266,10 @@ final class Consumer {
 
     /** Rewinds after a response did not reach the client, so that it reads the same records again. */
     void undelivered(String exchange) {
-        polls.undelivered(exchange);
+        pollSequencer.undelivered(exchange);
     }
 
-    private Future<RecordArray> pollOn(int maxBytes, PollClock clock) {
+    private Future<RecordArray> pollOn(int maxBytes, PollDeadline clock) {
         Set<TopicIdPartition> assigned = assigned();
         positions.retain(assigned); // A manually assigned topic may have been deleted and recreated.
         Set<TopicIdPartition> readable = readable(assigned);
@@ -288,7 +288,7 @@ final class Consumer {
      * An empty read has already waited, unless it failed. A consumer that awaits its assignment sends heartbeats more
      * often than the group's interval.
      */
-    private Future<Void> pause(PollClock clock) {
+    private Future<Void> pause(PollDeadline clock) {
         if (!positions.isEmpty() && !reads.refused()) {
             return Future.succeededFuture();
         }
@@ -308,7 +308,7 @@ final class Consumer {
         return assigned().stream()
                 .filter(place -> place.topic().equals(wanted.topic()) && place.partition() == wanted.partition())
                 .findFirst()
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.PARTITION_NOT_FOUND,
                         wanted + " is not assigned to consumer '" + name + "'.",
                         "No current assignment for partition " + wanted));

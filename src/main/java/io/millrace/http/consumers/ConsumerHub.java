@@ -7,14 +7,14 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
-import io.millrace.http.PollClock;
+import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.cluster.EveryNode;
-import io.millrace.http.cluster.EveryNode.Answers;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.cluster.ScatterGather.Answers;
 import io.millrace.http.shares.ShareHub;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.schema.SchemaLookup;
@@ -63,7 +63,7 @@ public final class ConsumerHub {
     private final HttpMemory memory;
     private final int maxConsumers;
     private final long idleTimeoutMs;
-    private final ConsumerNotes notes;
+    private final ConsumerSnapshots notes;
     private final Map<Key, Consumer> consumers = new HashMap<>();
     private final ShareHub shares;
 
@@ -82,7 +82,7 @@ public final class ConsumerHub {
             ClusterView cluster,
             RoutedReads reads,
             RoutedOffsets offsets,
-            EveryNode nodes,
+            ScatterGather nodes,
             SchemaLookup schemas,
             HttpMemory memory,
             RoutedShares shares,
@@ -101,7 +101,7 @@ public final class ConsumerHub {
         this.schemas = ports.schemas();
         this.memory = ports.memory();
         this.maxConsumers = maxConsumers;
-        this.notes = new ConsumerNotes(
+        this.notes = new ConsumerSnapshots(
                 ports.nodes(),
                 new UUID(random.nextLong(), random.nextLong()).toString(),
                 NOTES_OF_CONSUMER * Math.max(1, maxConsumers),
@@ -135,7 +135,7 @@ public final class ConsumerHub {
     /** Loads the consumer snapshots of the other brokers before they restart too. Older brokers do not provide them. */
     private void learn(int attempts) {
         List<Future<Answers>> asked =
-                IntStream.range(0, ConsumerNotes.PARTS).mapToObj(notes::ask).toList();
+                IntStream.range(0, ConsumerSnapshots.PARTS).mapToObj(notes::ask).toList();
         Future.all(asked)
                 .onComplete(done -> context.runOnContext(back -> {
                     boolean complete = done.succeeded();
@@ -199,8 +199,9 @@ public final class ConsumerHub {
     /** Rejects a request that creates a consumer or gives it topics, unless there is heap for that. */
     void requireHeap(ApiRequest request, String action) {
         int jsonBytes = request.body().length() + request.pathParameter("group").length();
-        if (!notes.makeSpace(ConsumerNotes.heapBytes(jsonBytes))) {
-            throw new RequestRefused(ProblemCode.OUT_OF_MEMORY, memory.state().reject(action));
+        if (!notes.makeSpace(ConsumerSnapshots.heapBytes(jsonBytes))) {
+            throw new RequestRejectedException(
+                    ProblemCode.OUT_OF_MEMORY, memory.state().reject(action));
         }
     }
 
@@ -210,7 +211,7 @@ public final class ConsumerHub {
 
     private void requireFree(String groupId, String name) {
         if (isLive(groupId, name)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.CONSUMER_EXISTS,
                     "Consumer '" + name + "' already exists in group '" + groupId
                             + "'. Use the existing consumer, or delete it first.");
@@ -229,7 +230,7 @@ public final class ConsumerHub {
 
     private void requireRoom() {
         if (consumers.size() + shares.size() >= maxConsumers) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.TOO_MANY_CONSUMERS,
                     "This broker has reached the consumer limit, http.consumers.max (" + maxConsumers
                             + "). Delete unused consumers.");
@@ -269,7 +270,7 @@ public final class ConsumerHub {
     Consumer find(ApiRequest request) {
         Consumer consumer = find(request.pathParameter("group"), request.pathParameter("name"));
         consumer.reader = request.rights();
-        consumer.ofStream = !request.header(ConsumerCalls.STREAM).isEmpty();
+        consumer.ofStream = !request.header(InternalConsumerClient.STREAM).isEmpty();
         consumer.membership.usedBy(request.rights());
         return consumer;
     }
@@ -280,7 +281,7 @@ public final class ConsumerHub {
             consumer = restored(groupId, name).orElse(null);
         }
         if (consumer == null) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.CONSUMER_NOT_FOUND,
                     "Consumer '" + name + "' does not exist in group '" + groupId
                             + "'. It was never created, or was closed after being idle. Create it again.");
@@ -304,8 +305,8 @@ public final class ConsumerHub {
         shares.elsewhere(groupId, name);
     }
 
-    PollClock clock(long timeoutMs) {
-        return new PollClock(vertx, clock, timeoutMs);
+    PollDeadline clock(long timeoutMs) {
+        return new PollDeadline(vertx, clock, timeoutMs);
     }
 
     /** Monotonic time in milliseconds. */
@@ -341,8 +342,8 @@ public final class ConsumerHub {
 
     /** When the coordinator moves, the group's consumers move with it and are {@link #restored} there. */
     private void gone(Consumer consumer, Throwable failure) {
-        boolean elsewhere =
-                failure instanceof RequestRefused refused && refused.problem().code() == ProblemCode.NO_COORDINATOR;
+        boolean elsewhere = failure instanceof RequestRejectedException refused
+                && refused.problem().code() == ProblemCode.NO_COORDINATOR;
         log.info(
                 "Consumer '{}' of group '{}' failed to communicate with the group coordinator: {}",
                 consumer.name,

@@ -4,7 +4,7 @@ import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onGroup;
+import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.ClusterView;
@@ -18,10 +18,10 @@ import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.bridge.Accepted;
+import io.millrace.http.bridge.ReadOptionsParser;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.shares.ShareHub;
@@ -143,8 +143,8 @@ public final class ConsumerResource {
     }
 
     /** Returns an in-process client of this API. Must be called after the routes are added. */
-    public ConsumerCalls calls() {
-        return new ConsumerCalls(handlers);
+    public InternalConsumerClient calls() {
+        return new InternalConsumerClient(handlers);
     }
 
     private ApiHandler owned(String name, ApiHandler handler, BiFunction<ApiRequest, Long, Future<ApiReply>> ofShares) {
@@ -157,7 +157,7 @@ public final class ConsumerResource {
     }
 
     private Future<ApiReply> notShared(ApiRequest request) {
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.ILLEGAL_STATE,
                 "Consumer '" + hub.find(request).name
                         + "' commits offsets. Only consumers created with \"type\":\"share\" can acknowledge records.");
@@ -208,13 +208,13 @@ public final class ConsumerResource {
         List<String> topics = body.texts("topics");
         Optional<String> pattern = body.text("topic_pattern");
         body.end();
-        topics.forEach(topic -> request.rights().require(Right.onTopic(Operation.READ, topic)));
+        topics.forEach(topic -> request.rights().require(RoutePermission.onTopic(Operation.READ, topic)));
         if (listed && pattern.isPresent()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ALREADY_SUBSCRIBED, "Specify either topics or topic_pattern, not both.");
         }
         if (!listed && pattern.isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "Specify either topics or topic_pattern.",
                     "A list (of Topics type) or a topic_pattern must be specified.");
@@ -296,8 +296,8 @@ public final class ConsumerResource {
 
     private static void requireAccepted(ApiRequest request, Consumer consumer) {
         EmbeddedFormat format = consumer.settings.format();
-        if (!Accepted.allows(request, format)) {
-            throw new RequestRefused(
+        if (!ReadOptionsParser.allows(request, format)) {
+            throw new RequestRejectedException(
                     ProblemCode.FORMAT_MISMATCH,
                     "Consumer '" + consumer.name + "' was created with format " + format.lowerName()
                             + ", but the Accept header requests '" + request.header("accept") + "'. Set Accept to "

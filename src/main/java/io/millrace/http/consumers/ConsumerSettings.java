@@ -10,7 +10,7 @@ import static io.millrace.http.BodySchema.text;
 import io.millrace.http.BodySchema;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.service.data.FetchIsolation;
 import java.util.Locale;
@@ -83,7 +83,7 @@ record ConsumerSettings(
 
     private static EmbeddedFormat format(String name) {
         return EmbeddedFormat.find(name.toLowerCase(Locale.ROOT))
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE,
                         "Invalid format type. Unknown format '" + name
                                 + "'. Valid values: json, binary, text, avro, protobuf, jsonschema.",
@@ -113,11 +113,11 @@ record ConsumerSettings(
     }
 
     /** Uses the wording of Kafka's clients, which the REST proxies pass on to theirs. */
-    private static RequestRefused bad(String key, String value, String expected) {
+    private static RequestRejectedException bad(String key, String value, String expected) {
         return bad("Invalid value " + value + " for configuration " + key + ": " + expected);
     }
 
-    private static RequestRefused bad(String detail) {
-        return new RequestRefused(ProblemCode.BAD_CONSUMER_CONFIG, detail);
+    private static RequestRejectedException bad(String detail) {
+        return new RequestRejectedException(ProblemCode.BAD_CONSUMER_CONFIG, detail);
     }
 }

@@ -2,16 +2,16 @@ package io.millrace.http.consumers;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.schema.SubjectName;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Operation;
 import io.millrace.service.group.GroupService;
@@ -51,7 +51,7 @@ final class GroupMembership {
     private Future<Void> asked = Future.succeededFuture();
     private Set<TopicIdPartition> owned = Set.of();
     /** The permissions of the last caller. A pattern matches only the topics that it may read. */
-    private Rights rights = Rights.OF_NODE;
+    private CallerPermissions callerPermissions = CallerPermissions.OF_NODE;
 
     private int heartbeatIntervalMs = 5_000;
 
@@ -91,13 +91,13 @@ final class GroupMembership {
         return topics;
     }
 
-    void usedBy(Rights caller) {
-        rights = caller;
+    void usedBy(CallerPermissions caller) {
+        callerPermissions = caller;
     }
 
     /** Returns whether a subject's schemas are visible to the client. */
     boolean sees(SubjectName subject) {
-        return SubjectAccess.sees(rights, subject);
+        return SubjectAccess.sees(callerPermissions, subject);
     }
 
     /** Changes the subscription, effective with the next heartbeat. */
@@ -136,7 +136,7 @@ final class GroupMembership {
                 full ? pattern.or(() -> Optional.of("")) : Optional.empty(),
                 Optional.empty(),
                 full ? Optional.of(byTopic(owned)) : Optional.empty(),
-                topic -> rights.have(Right.onTopic(Operation.READ, topic)));
+                topic -> callerPermissions.have(RoutePermission.onTopic(Operation.READ, topic)));
         heardOf = true;
         sayOwned = false;
         return groups.submit(groupId, heartbeat)
@@ -155,10 +155,10 @@ final class GroupMembership {
             done.value().assignment().ifPresent(this::own);
             return;
         }
-        Refusal.Reason reason = ((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome)
+        OperationError.Reason reason = ((Outcome.Refused<ConsumerGroupHeartbeat.Reply>) outcome)
                 .refusal()
                 .reason();
-        if (reason == Refusal.Reason.UNKNOWN_MEMBER_ID || reason == Refusal.Reason.FENCED_MEMBER_EPOCH) {
+        if (reason == OperationError.Reason.UNKNOWN_MEMBER_ID || reason == OperationError.Reason.FENCED_MEMBER_EPOCH) {
             joined = false; // The member was removed from the group. It rejoins and owns nothing until then.
             owned = Set.of();
             sayOwned = true;

@@ -3,11 +3,11 @@ package io.millrace.http.consumers;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicPartition;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,46 +24,46 @@ final class PartitionFields {
     }
 
     /** Resolves the {@code partitions} field. */
-    List<TopicIdPartition> places(JsonFields body, Rights rights) {
+    List<TopicIdPartition> places(JsonFields body, CallerPermissions callerPermissions) {
         List<TopicIdPartition> places = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
-            places.add(place(partition, rights));
+            places.add(place(partition, callerPermissions));
             partition.end();
         }
         return places;
     }
 
     /** Returns the {@code partitions} field by name, whether or not the partitions exist. */
-    static List<TopicPartition> names(JsonFields body, Rights rights) {
+    static List<TopicPartition> names(JsonFields body, CallerPermissions callerPermissions) {
         List<TopicPartition> names = new ArrayList<>();
         for (JsonFields partition : body.objects("partitions")) {
-            names.add(name(partition, rights));
+            names.add(name(partition, callerPermissions));
             partition.end();
         }
         return names;
     }
 
-    static TopicPartition name(JsonFields fields, Rights rights) {
+    static TopicPartition name(JsonFields fields, CallerPermissions callerPermissions) {
         String topic = fields.requiredText("topic");
-        rights.require(Right.onTopic(Operation.READ, topic));
+        callerPermissions.require(RoutePermission.onTopic(Operation.READ, topic));
         return new TopicPartition(topic, (int) fields.requiredNumber("partition", 0, Integer.MAX_VALUE));
     }
 
     /** Resolves the {@code topic} and {@code partition} fields. */
-    TopicIdPartition place(JsonFields fields, Rights rights) {
-        TopicPartition name = name(fields, rights);
-        return place(name.topic(), name.partition(), rights);
+    TopicIdPartition place(JsonFields fields, CallerPermissions callerPermissions) {
+        TopicPartition name = name(fields, callerPermissions);
+        return place(name.topic(), name.partition(), callerPermissions);
     }
 
     /** Rejects the request if the partition does not exist. */
-    TopicIdPartition place(String name, int partition, Rights rights) {
+    TopicIdPartition place(String name, int partition, CallerPermissions callerPermissions) {
         TopicRegistration topic = cluster.image()
-                .seenBy(rights.access())
+                .seenBy(callerPermissions.access())
                 .topic(name)
-                .orElseThrow(
-                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         if (partition >= topic.partitions().size()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.PARTITION_NOT_FOUND,
                     "Partition " + partition + " of topic '" + name + "' does not exist.");
         }

@@ -5,7 +5,7 @@ import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Dialect;
+import io.millrace.http.ErrorFormat;
 import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problems;
@@ -37,7 +37,7 @@ final class PositionHandlers {
         JsonFields body = request.json();
         boolean everything = !body.has("offsets");
         // Confluent clients send the offset of the last processed record, and all others the next offset.
-        int behind = request.dialect() == Dialect.CONFLUENT ? 1 : 0;
+        int behind = request.dialect() == ErrorFormat.CONFLUENT ? 1 : 0;
         List<OffsetCommit.Position> what = new ArrayList<>();
         for (JsonFields offset : body.objects("offsets")) {
             TopicIdPartition place = places.place(offset, request.rights());
@@ -54,8 +54,8 @@ final class PositionHandlers {
     }
 
     /** Confluent's REST proxy echoes the committed offsets. */
-    private static ApiReply committed(List<OffsetCommit.Position> positions, Dialect dialect) {
-        if (dialect != Dialect.CONFLUENT) {
+    private static ApiReply committed(List<OffsetCommit.Position> positions, ErrorFormat errorFormat) {
+        if (errorFormat != ErrorFormat.CONFLUENT) {
             return ApiReply.noContent();
         }
         JsonArray offsets = new JsonArray();

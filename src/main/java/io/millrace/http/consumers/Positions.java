@@ -3,7 +3,7 @@ package io.millrace.http.consumers;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.service.group.GroupService;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
@@ -24,7 +24,7 @@ final class Positions {
     private final ConsumerSettings settings;
     private final GroupMembership membership;
     private final GroupService groups;
-    private final Beginnings beginnings;
+    private final InitialOffsets initialOffsets;
     private final Map<TopicIdPartition, Long> next = new LinkedHashMap<>();
     private boolean uncommitted;
 
@@ -33,12 +33,12 @@ final class Positions {
             ConsumerSettings settings,
             GroupMembership membership,
             GroupService groups,
-            Beginnings beginnings) {
+            InitialOffsets initialOffsets) {
         this.groupId = groupId;
         this.settings = settings;
         this.membership = membership;
         this.groups = groups;
-        this.beginnings = beginnings;
+        this.initialOffsets = initialOffsets;
     }
 
     boolean isEmpty() {
@@ -53,7 +53,7 @@ final class Positions {
     /** Drops the positions of partitions that are no longer assigned. */
     void retain(Set<TopicIdPartition> assigned) {
         next.keySet().retainAll(assigned);
-        beginnings.retain(assigned);
+        initialOffsets.retain(assigned);
     }
 
     /**
@@ -61,7 +61,7 @@ final class Positions {
      */
     void forget(TopicIdPartition place) {
         next.remove(place);
-        beginnings.lost(place);
+        initialOffsets.lost(place);
     }
 
     /** Returns whether the position is still at this offset, and was neither dropped nor moved. */
@@ -73,12 +73,12 @@ final class Positions {
     /** Sets the position after a delivery or a seek. */
     void move(TopicIdPartition place, long offset) {
         next.put(place, offset);
-        beginnings.begun(place);
+        initialOffsets.begun(place);
         uncommitted = true;
     }
 
     Future<Void> moveTo(TopicIdPartition place, boolean beginning) {
-        return beginnings.find(place, beginning).map(offset -> {
+        return initialOffsets.find(place, beginning).map(offset -> {
             move(place, offset);
             return null;
         });
@@ -91,7 +91,7 @@ final class Positions {
         if (missing.isEmpty()) {
             return Future.succeededFuture();
         }
-        return beginnings.find(missing).map(found -> {
+        return initialOffsets.find(missing).map(found -> {
             found.forEach((place, offset) -> {
                 if (!next.containsKey(place)) { // The client may have called seek in the meantime.
                     move(place, offset);
@@ -107,7 +107,7 @@ final class Positions {
     Future<Boolean> lookAtEnds(Set<TopicIdPartition> assigned) {
         List<TopicIdPartition> got =
                 assigned.stream().filter(place -> !next.containsKey(place)).toList();
-        return beginnings.lookAtEnds(got).compose(found -> {
+        return initialOffsets.lookAtEnds(got).compose(found -> {
             if (!found || !settings.autoCommit()) {
                 return Future.succeededFuture(found);
             }
@@ -118,7 +118,7 @@ final class Positions {
 
     /** Returns the offsets to commit: all positions, and the initial offsets of partitions not read yet. */
     List<OffsetCommit.Position> all() {
-        Map<TopicIdPartition, Long> all = new LinkedHashMap<>(beginnings.ends());
+        Map<TopicIdPartition, Long> all = new LinkedHashMap<>(initialOffsets.ends());
         all.putAll(next);
         return all.entrySet().stream()
                 .map(entry -> toCommit(entry.getKey(), entry.getValue(), ""))
@@ -160,10 +160,10 @@ final class Positions {
             Problems.valueOf(outcome).positions().stream()
                     .flatMap(stored -> stored.refusal().stream())
                     .findFirst()
-                    .ifPresent(refusal -> {
-                        throw new RequestRefused(Problems.of(refusal));
+                    .ifPresent(operationError -> {
+                        throw new RequestRejectedException(Problems.of(operationError));
                     });
-            beginnings.committed(what);
+            initialOffsets.committed(what);
             return null;
         });
     }

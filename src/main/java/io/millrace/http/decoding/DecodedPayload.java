@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param shown UTF-8 JSON if a schema describes the bytes; otherwise the raw bytes
  * @param schema the schema that the payload refers to, if any
  */
-public record DecodedPayload(@Nullable ByteBuffer shown, Optional<SchemaNote> schema) {
+public record DecodedPayload(@Nullable ByteBuffer shown, Optional<PayloadSchema> schema) {
     /** Whether the bytes name a schema that is missing, not visible to the reader, or does not match them. What is shown then has no reliable field names. */
     public boolean isUndecodable() {
         return schema.isPresent() && !isDecoded();

@@ -13,24 +13,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DecodedRecord implements CandidateRecord {
     private final CandidateRecord original;
-    private final PayloadDecoding decoding;
+    private final PayloadDecoder decoding;
     private final List<RecordHeader> headers;
     private @Nullable DecodedPayload key;
     private @Nullable DecodedPayload value;
 
     /** Falls back to the raw bytes if a schema has not been fetched. */
-    public DecodedRecord(CandidateRecord original, PayloadDecoding decoding) {
+    public DecodedRecord(CandidateRecord original, PayloadDecoder decoding) {
         this.original = original;
         this.decoding = decoding;
         this.headers = original.headers();
     }
 
-    /** Returns the decoded record, or throws {@link SchemaNeeded} if a schema must be fetched first. */
-    public static DecodedRecord orSchemaNeeded(CandidateRecord original, PayloadDecoding decoding) {
+    /** Returns the decoded record, or throws {@link SchemaNotLoadedException} if a schema must be fetched first. */
+    public static DecodedRecord orSchemaNeeded(CandidateRecord original, PayloadDecoder decoding) {
         decoding.missing(original.key(), original.value(), original.headers())
                 .findFirst()
                 .ifPresent(tag -> {
-                    throw new SchemaNeeded(tag);
+                    throw new SchemaNotLoadedException(tag);
                 });
         return new DecodedRecord(original, decoding);
     }

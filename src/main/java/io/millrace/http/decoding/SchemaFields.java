@@ -3,9 +3,9 @@ package io.millrace.http.decoding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.millrace.http.JsonComplaint;
+import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -41,21 +41,22 @@ public record SchemaFields(Choice key, Choice value) {
             }
             return new SchemaFields(key, value);
         } catch (IOException malformed) {
-            throw new RequestRefused(
-                    ProblemCode.BAD_JSON, "The records are not valid JSON: " + JsonComplaint.of(malformed) + ".");
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_JSON, "The records are not valid JSON: " + JsonSyntaxError.of(malformed) + ".");
         }
     }
 
     private static int id(JsonParser parser, String field) throws IOException {
         if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT) {
-            throw new RequestRefused(ProblemCode.BAD_RECORD, field + " must be a numeric schema ID.");
+            throw new RequestRejectedException(ProblemCode.BAD_RECORD, field + " must be a numeric schema ID.");
         }
         return parser.getIntValue();
     }
 
     private static String text(JsonParser parser, String field) throws IOException {
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
-            throw new RequestRefused(ProblemCode.BAD_RECORD, field + " must be a string that contains the schema.");
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_RECORD, field + " must be a string that contains the schema.");
         }
         return parser.getText();
     }

@@ -1,6 +1,6 @@
 package io.millrace.http.group;
 
-import static io.millrace.http.Needs.onGroup;
+import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
@@ -13,8 +13,8 @@ import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
 import io.millrace.coordinator.group.task.TaskId;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
-import io.millrace.http.Rights;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.service.group.GroupService;
@@ -70,7 +70,7 @@ public final class StreamsGroupResource {
                 .map(outcome -> ApiReply.json(json(Problems.valueOf(outcome), request.rights())));
     }
 
-    private static JsonObject json(StreamsGroupDescribe.Reply group, Rights rights) {
+    private static JsonObject json(StreamsGroupDescribe.Reply group, CallerPermissions callerPermissions) {
         Map<TaskId, Long> ends = latestEnds(group);
         Map<String, JsonArray> byInstance = new TreeMap<>();
         group.members()
@@ -82,7 +82,7 @@ public final class StreamsGroupResource {
                 instances.add(new JsonObject().put("instance", process).put("members", members)));
         boolean seesAll = group.topology().stream()
                 .flatMap(topology -> topology.topics().stream())
-                .allMatch(rights::seeTopic);
+                .allMatch(callerPermissions::seeTopic);
         JsonArray problems = new JsonArray();
         group.problems()
                 .forEach(problem -> problems.add(
@@ -100,7 +100,9 @@ public final class StreamsGroupResource {
                 .put("problems", problems)
                 .put(
                         "topology",
-                        group.topology().map(topology -> json(topology, rights)).orElse(null))
+                        group.topology()
+                                .map(topology -> json(topology, callerPermissions))
+                                .orElse(null))
                 .put("instances", instances)
                 .put("moves", moves);
     }
@@ -162,24 +164,24 @@ public final class StreamsGroupResource {
     }
 
     /** Omits topics that the caller may not see. */
-    private static JsonObject json(StreamsTopology topology, Rights rights) {
+    private static JsonObject json(StreamsTopology topology, CallerPermissions callerPermissions) {
         JsonArray parts = new JsonArray();
         for (Subtopology part : topology.subtopologies()) {
             parts.add(new JsonObject()
                     .put("id", part.id())
-                    .put("sources", seen(part.sourceTopics(), rights))
-                    .put("repartition_sources", topics(part.repartitionSources(), rights))
-                    .put("repartition_sinks", seen(part.repartitionSinks(), rights))
-                    .put("changelogs", topics(part.changelogs(), rights)));
+                    .put("sources", seen(part.sourceTopics(), callerPermissions))
+                    .put("repartition_sources", topics(part.repartitionSources(), callerPermissions))
+                    .put("repartition_sinks", seen(part.repartitionSinks(), callerPermissions))
+                    .put("changelogs", topics(part.changelogs(), callerPermissions)));
         }
         return new JsonObject().put("epoch", topology.epoch()).put("parts", parts);
     }
 
-    private static JsonArray seen(List<String> topics, Rights rights) {
-        return new JsonArray(topics.stream().filter(rights::seeTopic).toList());
+    private static JsonArray seen(List<String> topics, CallerPermissions callerPermissions) {
+        return new JsonArray(topics.stream().filter(callerPermissions::seeTopic).toList());
     }
 
-    private static JsonArray topics(List<InternalTopic> topics, Rights rights) {
-        return seen(topics.stream().map(InternalTopic::name).toList(), rights);
+    private static JsonArray topics(List<InternalTopic> topics, CallerPermissions callerPermissions) {
+        return seen(topics.stream().map(InternalTopic::name).toList(), callerPermissions);
     }
 }

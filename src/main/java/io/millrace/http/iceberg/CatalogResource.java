@@ -6,14 +6,14 @@ import io.millrace.coordinator.table.TopicTable;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Needs;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.iceberg.FileKeys.FileKey;
 import io.millrace.http.iceberg.TableNames.Meant;
 import io.millrace.security.access.Operation;
@@ -78,7 +78,7 @@ public final class CatalogResource {
             Tables tables,
             ClusterView cluster,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             TableKeys keys,
             TableSchemaAccess schemas) {
         this.schemas = schemas;
@@ -101,36 +101,42 @@ public final class CatalogResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.get("/iceberg/v1/config", Needs.NOTHING, request -> config(), "warehouse")
+        routes.get("/iceberg/v1/config", RequiredPermissions.NOTHING, request -> config(), "warehouse")
                 .inCatalog()
-                .get("/iceberg/v1/namespaces", Needs.NOTHING, this::namespaces, "parent", "pageToken", "pageSize")
+                .get(
+                        "/iceberg/v1/namespaces",
+                        RequiredPermissions.NOTHING,
+                        this::namespaces,
+                        "parent",
+                        "pageToken",
+                        "pageSize")
                 .inCatalog()
-                .get("/iceberg/v1/namespaces/{namespace}", Needs.NOTHING, this::namespace)
+                .get("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NOTHING, this::namespace)
                 .inCatalog()
-                .head("/iceberg/v1/namespaces/{namespace}", Needs.NOTHING, this::namespace)
+                .head("/iceberg/v1/namespaces/{namespace}", RequiredPermissions.NOTHING, this::namespace)
                 .inCatalog()
                 .get(
                         "/iceberg/v1/namespaces/{namespace}/tables",
-                        Needs.ASKED_BY_RESOURCE,
+                        RequiredPermissions.ASKED_BY_RESOURCE,
                         this::list,
                         "pageToken",
                         "pageSize")
                 .inCatalog()
                 .get(
                         TABLE,
-                        Needs.ASKED_BY_RESOURCE,
+                        RequiredPermissions.ASKED_BY_RESOURCE,
                         request -> of(request, Operation.READ, load),
                         "snapshots",
                         "referenced-by")
                 .inCatalog()
                 .get(
                         KEY,
-                        Needs.ASKED_BY_RESOURCE,
+                        RequiredPermissions.ASKED_BY_RESOURCE,
                         request -> of(request, Operation.READ, renew),
                         "planId",
                         "referenced-by")
                 .inCatalog()
-                .head(TABLE, Needs.ASKED_BY_RESOURCE, request -> of(request, Operation.DESCRIBE, load))
+                .head(TABLE, RequiredPermissions.ASKED_BY_RESOURCE, request -> of(request, Operation.DESCRIBE, load))
                 .inCatalog();
     }
 
@@ -171,9 +177,9 @@ public final class CatalogResource {
         return names.meant(request).compose(meant -> {
             String topic = meant.topic();
             if (!request.rights().seeTopic(topic)) {
-                throw new RequestRefused(missing(request, meant));
+                throw new RequestRejectedException(missing(request, meant));
             }
-            request.rights().require(Right.onTopic(operation, topic));
+            request.rights().require(RoutePermission.onTopic(operation, topic));
             ApiHandler handler = meant.isRejected() ? answerers.rejected() : answerers.rows();
             ApiRequest exact = request.at(Map.of("table", topic));
             if (tables.leader(topic).isPresent()) {
@@ -181,14 +187,14 @@ public final class CatalogResource {
             }
             return names.isWanted(topic)
                     ? tables.prepare().compose(prepared -> handler.handle(exact))
-                    : Future.failedFuture(new RequestRefused(missing(request, meant)));
+                    : Future.failedFuture(new RequestRejectedException(missing(request, meant)));
         });
     }
 
     private Future<Integer> coordinator(ApiRequest request) {
         return tables.leader(request.pathParameter("table"))
                 .map(Future::succeededFuture)
-                .orElseGet(() -> Future.failedFuture(new RequestRefused(
+                .orElseGet(() -> Future.failedFuture(new RequestRejectedException(
                         ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
     }
 
@@ -206,7 +212,7 @@ public final class CatalogResource {
                         return Future.succeededFuture(ApiReply.noContent());
                     }
                     return key(request, meant, table)
-                            .map(key -> LoadAnswer.of(
+                            .map(key -> LoadTableResponses.of(
                                     request, tables.load(table, isRejected), key, meant.path() + "/credentials"));
                 });
     }
@@ -223,18 +229,18 @@ public final class CatalogResource {
         return tables.find(meant.topic())
                 .map(found -> existing(request, meant, found))
                 .compose(table -> key(request, meant, table)
-                        .map(key -> LoadAnswer.of(
+                        .map(key -> LoadTableResponses.of(
                                 key, tables.load(table, isRejected).location())));
     }
 
     private TopicTable existing(ApiRequest request, Meant meant, Outcome<Optional<TopicTable>> found) {
         if (found instanceof Outcome.Refused<Optional<TopicTable>> refused) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.NO_COORDINATOR, refused.refusal().message());
         }
         TopicTable table = ((Outcome.Done<Optional<TopicTable>>) found)
                 .value()
-                .orElseThrow(() -> new RequestRefused(missing(request, meant)));
+                .orElseThrow(() -> new RequestRejectedException(missing(request, meant)));
         requireLiving(meant.topic(), table);
         return table;
     }
@@ -246,7 +252,7 @@ public final class CatalogResource {
                         .topic(name)
                         .filter(topic -> !topic.id().equals(table.topic()))
                         .isPresent()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "Table " + name
                             + " still contains the rows of a deleted topic with the same name. To replace them with the"

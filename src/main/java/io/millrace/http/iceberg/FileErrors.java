@@ -1,10 +1,10 @@
 package io.millrace.http.iceberg;
 
 import io.millrace.http.ApiReply;
-import io.millrace.http.Dialect;
+import io.millrace.http.ErrorFormat;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -23,7 +23,7 @@ final class FileErrors {
             return;
         }
         Problem problem;
-        if (failure instanceof RequestRefused refused) {
+        if (failure instanceof RequestRejectedException refused) {
             problem = refused.problem();
         } else {
             log.error("{} {} failed", request.method(), request.path(), failure);
@@ -35,7 +35,7 @@ final class FileErrors {
             response.end();
             return;
         }
-        ApiReply reply = problem.toReply(Dialect.STORE);
+        ApiReply reply = problem.toReply(ErrorFormat.STORE);
         response.putHeader("Content-Type", reply.mediaType()).end(reply.body());
     }
 }

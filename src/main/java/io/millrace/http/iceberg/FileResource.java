@@ -4,11 +4,11 @@ import io.millrace.common.Outcome;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.Needs;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
 import io.millrace.http.cluster.ForwardedRequests;
@@ -58,8 +58,8 @@ public final class FileResource {
     }
 
     public void addTo(RouteTable.Builder routes) {
-        routes.stream(HttpMethod.GET, PATH, Needs.ASKED_BY_RESOURCE, this::serve, OPERATION).stream(
-                HttpMethod.HEAD, PATH, Needs.ASKED_BY_RESOURCE, this::serve, OPERATION);
+        routes.stream(HttpMethod.GET, PATH, RequiredPermissions.ASKED_BY_RESOURCE, this::serve, OPERATION).stream(
+                HttpMethod.HEAD, PATH, RequiredPermissions.ASKED_BY_RESOURCE, this::serve, OPERATION);
     }
 
     private void serve(RoutingContext context) {
@@ -67,11 +67,11 @@ public final class FileResource {
         request.pause();
         keys.require(request, context.pathParam("topic"), context.pathParam("table"))
                 .compose(holder -> source(context, holder))
-                .compose(source -> new FileAnswer(request, memory, source).send())
+                .compose(source -> new TableFileResponse(request, memory, source).send())
                 .onFailure(failure -> FileErrors.answer(request, failure));
     }
 
-    private Future<FileSource> source(RoutingContext context, Rights holder) {
+    private Future<FileSource> source(RoutingContext context, CallerPermissions holder) {
         String table = context.pathParam("table");
         String file = context.pathParam("file");
         return switch (context.pathParam("folder")) {
@@ -91,7 +91,7 @@ public final class FileResource {
     }
 
     /** Returns the headers that identify the caller to the coordinator, which may be another broker. */
-    private static Map<String, String> callerHeaders(Rights holder) {
+    private static Map<String, String> callerHeaders(CallerPermissions holder) {
         Map<String, String> headers = new HashMap<>();
         CallerHeaders.write(holder.caller(), headers);
         return headers;
@@ -99,27 +99,27 @@ public final class FileResource {
 
     private static FileSource found(ApiReply reply) {
         if (reply.status() == ProblemCode.NOT_ALLOWED.status()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.NOT_ALLOWED, "The access key does not cover the table's schemas. Reload the table.");
         }
         if (reply.status() != 200) {
             throw reply.status() == ProblemCode.TABLE_NOT_FOUND.status()
                     ? missing("")
-                    : new RequestRefused(
+                    : new RequestRejectedException(
                             ProblemCode.NO_COORDINATOR, reply.body().toString());
         }
         return FileSource.of(ByteBuffer.wrap(reply.body().getBytes()));
     }
 
-    private static RequestRefused missing(String file) {
-        return new RequestRefused(
+    private static RequestRejectedException missing(String file) {
+        return new RequestRejectedException(
                 ProblemCode.TABLE_NOT_FOUND, "File " + file + " does not exist or has been deleted. Reload the table.");
     }
 
     private Future<Integer> coordinator(ApiRequest request) {
         return tables.leader(request.pathParameter("topic"))
                 .map(Future::succeededFuture)
-                .orElseGet(() -> Future.failedFuture(new RequestRefused(
+                .orElseGet(() -> Future.failedFuture(new RequestRejectedException(
                         ProblemCode.NO_COORDINATOR, "The table coordinator is not available. Retry shortly.")));
     }
 
@@ -131,7 +131,7 @@ public final class FileResource {
                         table -> schemas.require(request.rights(), table))
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Refused<Optional<ByteBuffer>> refused) {
-                        throw new RequestRefused(
+                        throw new RequestRejectedException(
                                 ProblemCode.NO_COORDINATOR, refused.refusal().message());
                     }
                     ByteBuffer bytes = ((Outcome.Done<Optional<ByteBuffer>>) outcome)

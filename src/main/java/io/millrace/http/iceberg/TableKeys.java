@@ -1,15 +1,15 @@
 package io.millrace.http.iceberg;
 
 import io.millrace.common.Clock;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.iceberg.FileKeys.FileKey;
 import io.millrace.http.iceberg.FileKeys.Verdict;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.vertx.core.Future;
@@ -28,8 +28,8 @@ public final class TableKeys {
     private static final long LIFE_MS = 3_600_000;
 
     private final Supplier<Future<String>> secret;
-    private final AccessControl control;
-    private final Supplier<Optional<Refusal>> doubt;
+    private final AclAuthorizer control;
+    private final Supplier<Optional<OperationError>> doubt;
     private final Clock clock;
 
     /**
@@ -37,7 +37,10 @@ public final class TableKeys {
      * @param doubt the reason why this broker's credentials and ACLs may be stale; normally empty
      */
     public TableKeys(
-            Supplier<Future<String>> secret, AccessControl control, Supplier<Optional<Refusal>> doubt, Clock clock) {
+            Supplier<Future<String>> secret,
+            AclAuthorizer control,
+            Supplier<Optional<OperationError>> doubt,
+            Clock clock) {
         this.secret = secret;
         this.control = control;
         this.doubt = doubt;
@@ -49,7 +52,8 @@ public final class TableKeys {
      *
      * @param seesSchemas whether the given permissions cover the table's schemas
      */
-    Future<FileKey> make(String topic, String table, Caller who, Function<Rights, Future<Boolean>> seesSchemas) {
+    Future<FileKey> make(
+            String topic, String table, Caller who, Function<CallerPermissions, Future<Boolean>> seesSchemas) {
         return holder(who, reading(topic), seesSchemas)
                 .compose(holder -> secret.get()
                         .map(shared -> new FileKeys(shared)
@@ -59,22 +63,23 @@ public final class TableKeys {
     /**
      * Keeps only the one group that grants the permissions, if one does, because the key ID is sent with every request.
      */
-    private Future<Caller> holder(Caller who, Right right, Function<Rights, Future<Boolean>> seesSchemas) {
+    private Future<Caller> holder(
+            Caller who, RoutePermission routePermission, Function<CallerPermissions, Future<Boolean>> seesSchemas) {
         Caller narrowed = Stream.concat(
                         Stream.of(Set.<String>of()), who.groups().stream().map(Set::of))
                 .map(groups -> new Caller(who.principal(), who.host(), groups))
-                .filter(one -> Rights.of(one, control).have(right))
+                .filter(one -> CallerPermissions.of(one, control).have(routePermission))
                 .findFirst()
                 .orElse(who);
-        return seesSchemas.apply(Rights.of(narrowed, control)).map(isEnough -> isEnough ? narrowed : who);
+        return seesSchemas.apply(CallerPermissions.of(narrowed, control)).map(isEnough -> isEnough ? narrowed : who);
     }
 
-    private static Right reading(String topic) {
-        return Right.onTopic(Operation.READ, topic);
+    private static RoutePermission reading(String topic) {
+        return RoutePermission.onTopic(Operation.READ, topic);
     }
 
     /** Returns the permissions of the key's holder. Fails if the request has no currently valid key for the table. */
-    Future<Rights> require(HttpServerRequest request, String topic, String table) {
+    Future<CallerPermissions> require(HttpServerRequest request, String topic, String table) {
         return secret.get().map(shared -> {
             SignedRequest signed = SignedRequest.of(request)
                     .orElseThrow(() -> refused(
@@ -87,14 +92,14 @@ public final class TableKeys {
                 throw refused("The signature does not match the access key. If the request passes through a proxy, the"
                         + " proxy must preserve the Host header.");
             }
-            Rights rights = Rights.of(holder, control);
-            rights.require(reading(topic));
+            CallerPermissions callerPermissions = CallerPermissions.of(holder, control);
+            callerPermissions.require(reading(topic));
             Problems.requireNone(doubt.get());
-            return rights;
+            return callerPermissions;
         });
     }
 
-    private static RequestRefused refused(String sentence) {
-        return new RequestRefused(ProblemCode.NOT_ALLOWED, sentence);
+    private static RequestRejectedException refused(String sentence) {
+        return new RequestRejectedException(ProblemCode.NOT_ALLOWED, sentence);
     }
 }

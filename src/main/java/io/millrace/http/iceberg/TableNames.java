@@ -6,8 +6,8 @@ import io.millrace.config.TableSettings;
 import io.millrace.coordinator.table.TopicTable;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.ScatterGather;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -53,11 +53,11 @@ final class TableNames {
     private static final char LEVEL = '\u001F';
 
     private final ClusterView cluster;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
     private final String list;
 
     /** @param list the name of the request that lists each broker's tables, in the form of {@link #of(TopicTable)} */
-    TableNames(ClusterView cluster, EveryNode nodes, String list) {
+    TableNames(ClusterView cluster, ScatterGather nodes, String list) {
         this.cluster = cluster;
         this.nodes = nodes;
         this.list = list;
@@ -73,7 +73,7 @@ final class TableNames {
     static String namespace(ApiRequest request, ProblemCode otherwise) {
         String name = request.pathParameter("namespace").replace(LEVEL, '.');
         if (!NAMESPACES.contains(name)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     otherwise,
                     "Namespace '" + name + "' does not exist. Tables are in '" + TOPICS
                             + "', and their rejected records are in '" + REJECTED + "'.");
@@ -149,7 +149,7 @@ final class TableNames {
     }
 
     /** The Iceberg protocol has no partial lists, and engines treat an unlisted table as dropped. */
-    private Future<EveryNode.Answers> all(ApiRequest request) {
+    private Future<ScatterGather.Answers> all(ApiRequest request) {
         return nodes.ask(list, request)
                 .compose(answers -> cluster.image()
                                 .topic(InternalTopics.TABLES)
@@ -159,8 +159,8 @@ final class TableNames {
                         : Future.failedFuture(noCoordinator()));
     }
 
-    static RequestRefused noCoordinator() {
-        return new RequestRefused(
+    static RequestRejectedException noCoordinator() {
+        return new RequestRejectedException(
                 ProblemCode.NO_COORDINATOR,
                 "A table coordinator is down or did not respond. See 'millrace cluster status'.");
     }

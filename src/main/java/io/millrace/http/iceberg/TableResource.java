@@ -8,15 +8,15 @@ import io.millrace.coordinator.table.TopicTable;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Needs;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.security.access.Operation;
-import io.millrace.tables.TableStanding;
+import io.millrace.tables.TableLag;
 import io.millrace.tables.Tables;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -38,7 +38,7 @@ public final class TableResource {
     private final Tables tables;
     private final ClusterView cluster;
     private final ForwardedRequests forwarded;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
     private final TableSchemaAccess schemas;
 
     public TableResource(
@@ -46,7 +46,7 @@ public final class TableResource {
             Tables tables,
             ClusterView cluster,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             TableSchemaAccess schemas) {
         this.schemas = schemas;
         this.vertx = vertx;
@@ -65,24 +65,28 @@ public final class TableResource {
 
     public void addTo(RouteTable.Builder routes) {
         String table = "/admin/tables/{topic}";
-        routes.get("/admin/tables", Needs.ASKED_BY_RESOURCE, this::list)
-                .get(table, Needs.onTopic(Operation.DESCRIBE), of("table-view", TIMEOUT_MS, this::view))
+        routes.get("/admin/tables", RequiredPermissions.ASKED_BY_RESOURCE, this::list)
+                .get(table, RequiredPermissions.onTopic(Operation.DESCRIBE), of("table-view", TIMEOUT_MS, this::view))
                 .post(
                         table + "/retry",
-                        Needs.onTopic(Operation.ALTER),
+                        RequiredPermissions.onTopic(Operation.ALTER),
                         of("table-retry", RETRY_TIMEOUT_MS, this::retry))
-                .delete(table, Needs.onTopic(Operation.DELETE), of("table-drop", TIMEOUT_MS, this::drop), "dry_run");
+                .delete(
+                        table,
+                        RequiredPermissions.onTopic(Operation.DELETE),
+                        of("table-drop", TIMEOUT_MS, this::drop),
+                        "dry_run");
     }
 
-    private TableStanding standing(TopicTable table) {
-        TableStanding known = tables.standing(table.topic(), table.head().name());
+    private TableLag standing(TopicTable table) {
+        TableLag known = tables.standing(table.topic(), table.head().name());
         if (isStillWanted(table) || !known.trouble().isEmpty()) {
             return known;
         }
         String why = cluster.image().topic(table.topic()).isPresent()
                 ? "table.enable is not true for its topic"
                 : "its topic was deleted";
-        return new TableStanding(table.head().name(), 0, false, 0, 0, why);
+        return new TableLag(table.head().name(), 0, false, 0, 0, why);
     }
 
     private Future<ApiReply> list(ApiRequest request) {
@@ -119,9 +123,9 @@ public final class TableResource {
                 : handler.handle(request);
     }
 
-    private RequestRefused missing(ApiRequest request) {
+    private RequestRejectedException missing(ApiRequest request) {
         String name = request.pathParameter("topic");
-        return new RequestRefused(
+        return new RequestRejectedException(
                 ProblemCode.TABLE_NOT_FOUND,
                 cluster.image().topic(name).isPresent()
                         ? "Topic " + name + " has no table. To enable it, run: millrace topic alter " + name
@@ -139,7 +143,7 @@ public final class TableResource {
     private Future<ApiReply> retry(TopicTable table, ApiRequest request) {
         TopicRegistration topic = cluster.image()
                 .topic(table.topic())
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic " + table.head().name() + " and its records have been deleted."));
         long before = rejected(table);
@@ -155,7 +159,7 @@ public final class TableResource {
                     if (done.succeeded()) {
                         answer.tryComplete(done.result());
                     } else {
-                        answer.tryFail(new RequestRefused(
+                        answer.tryFail(new RequestRejectedException(
                                 ProblemCode.ILLEGAL_STATE,
                                 String.valueOf(done.cause().getMessage())));
                     }

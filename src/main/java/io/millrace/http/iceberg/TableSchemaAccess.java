@@ -2,10 +2,10 @@ package io.millrace.http.iceberg;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.coordinator.table.TopicTable;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
@@ -33,12 +33,12 @@ public final class TableSchemaAccess {
     }
 
     /** Fails unless the user may see every schema of the table. */
-    Future<TopicTable> require(Rights rights, TopicTable table) {
-        return allows(rights, table).map(isAllowed -> {
+    Future<TopicTable> require(CallerPermissions callerPermissions, TopicTable table) {
+        return allows(callerPermissions, table).map(isAllowed -> {
             if (!isAllowed) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.NOT_ALLOWED,
-                        rights.caller().principal() + " is not authorized to read table "
+                        callerPermissions.caller().principal() + " is not authorized to read table "
                                 + table.head().name()
                                 + ": it has columns from a schema whose subject requires the DESCRIBE permission. Grant"
                                 + " DESCRIBE on the topic that corresponds to that subject.");
@@ -47,34 +47,35 @@ public final class TableSchemaAccess {
         });
     }
 
-    Future<Boolean> allows(Rights rights, TopicTable table) {
-        if (rights.access() == Access.EVERYTHING) {
+    Future<Boolean> allows(CallerPermissions callerPermissions, TopicTable table) {
+        if (callerPermissions.access() == Access.EVERYTHING) {
             return Future.succeededFuture(true);
         }
-        if (!seesConfiguredSubjects(rights, table)) {
+        if (!seesConfiguredSubjects(callerPermissions, table)) {
             return Future.succeededFuture(false);
         }
         List<Future<Boolean>> each = table.head().schemas().stream()
-                .map(schema -> sees(rights, schema))
+                .map(schema -> sees(callerPermissions, schema))
                 .toList();
         return Future.all(each).map(all -> !all.list().contains(false));
     }
 
     /** By name, so that the result does not reveal whether a subject exists. */
-    private boolean seesConfiguredSubjects(Rights rights, TopicTable table) {
+    private boolean seesConfiguredSubjects(CallerPermissions callerPermissions, TopicTable table) {
         return cluster.image().topic(table.topic()).stream()
                 .flatMap(topic ->
                         SUBJECT_CONFIGS.stream().map(key -> topic.overrides().getOrDefault(key, "")))
                 .filter(subject -> !subject.isEmpty())
-                .allMatch(subject -> SubjectAccess.sees(rights, SubjectAccess.scope(Map.of("subject", subject))));
+                .allMatch(subject ->
+                        SubjectAccess.sees(callerPermissions, SubjectAccess.scope(Map.of("subject", subject))));
     }
 
     /** A schema that was permanently deleted has no subject left that an ACL could name, and does not lock anyone out. */
-    private Future<Boolean> sees(Rights rights, String schema) {
+    private Future<Boolean> sees(CallerPermissions callerPermissions, String schema) {
         if (schema.equals(SourceSchemas.ANY)) {
-            return Future.succeededFuture(rights.have(Right.onCluster(Operation.ALTER)));
+            return Future.succeededFuture(callerPermissions.have(RoutePermission.onCluster(Operation.ALTER)));
         }
-        return exists(SubjectAccess.seen(schemas, rights), schema)
+        return exists(SubjectAccess.seen(schemas, callerPermissions), schema)
                 .compose(isSeen -> isSeen
                         ? Future.succeededFuture(true)
                         : exists(schemas, schema).map(isHidden -> !isHidden));

@@ -9,7 +9,7 @@ import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.TableFile;
 import io.millrace.table.iceberg.TableSnapshot;
 import io.millrace.table.iceberg.TableVersion;
-import io.millrace.tables.TableStanding;
+import io.millrace.tables.TableLag;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ final class TableView {
     private TableView() {}
 
     /** Renders one row of the table list. */
-    static JsonObject line(TopicTable table, TableStanding standing) {
+    static JsonObject line(TopicTable table, TableLag standing) {
         return new JsonObject()
                 .put("name", table.head().name())
                 .put("mode", table.head().isLatest() ? "latest" : "all")
@@ -51,11 +51,7 @@ final class TableView {
 
     /** The details of a table. Columns reveal schemas; rejection reasons reveal schemas and quote records. */
     static JsonObject whole(
-            TopicTable table,
-            TableStanding standing,
-            String metadataAddress,
-            boolean seesSchemas,
-            boolean seesRecords) {
+            TopicTable table, TableLag standing, String metadataAddress, boolean seesSchemas, boolean seesRecords) {
         boolean seesReasons = seesSchemas && seesRecords;
         JsonArray partitions = new JsonArray();
         table.head()

@@ -2,14 +2,14 @@ package io.millrace.http.letters;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.coordinator.group.command.ChangeShares;
+import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.service.group.GroupService;
 import io.millrace.service.metadata.CoordinatorLookup;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Registers {@link LetterLedger#GROUP} with its coordinator, which may not be the broker that resolves DLQ records.
+ * Registers {@link DeadLetterLedger#GROUP} with its coordinator, which may not be the broker that resolves DLQ records.
  * Thread-safe because it has no state of its own.
  */
 final class LedgerGroup {
@@ -37,7 +37,7 @@ final class LedgerGroup {
         this.share = forwarded.byOwner(
                 "letter-ledger",
                 request -> coordinators
-                        .ofGroup(LetterLedger.GROUP)
+                        .ofGroup(DeadLetterLedger.GROUP)
                         .map(outcome -> Problems.valueOf(outcome).nodeId()),
                 TIMEOUT_MS,
                 this::shareHere);
@@ -49,9 +49,9 @@ final class LedgerGroup {
                 HttpMethod.POST, "/", Map.of("topic", topic.name()), Map.of(), Map.of(), Buffer.buffer());
         return share.handle(request).map(reply -> {
             if (reply.status() / 100 != 2) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.RETRIABLE,
-                        "Failed to store the resolved DLQ records in group " + LetterLedger.GROUP + ": "
+                        "Failed to store the resolved DLQ records in group " + DeadLetterLedger.GROUP + ": "
                                 + reply.body().toJsonObject().getString("detail"));
             }
             return null;
@@ -61,11 +61,14 @@ final class LedgerGroup {
     private Future<ApiReply> shareHere(ApiRequest request) {
         TopicRegistration topic = cluster.image()
                 .topic(request.pathParameter("topic"))
-                .orElseThrow(() -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "The topic has been deleted."));
+                .orElseThrow(
+                        () -> new RequestRejectedException(ProblemCode.TOPIC_NOT_FOUND, "The topic has been deleted."));
         List<Integer> partitions =
                 IntStream.range(0, topic.partitions().size()).boxed().toList();
         SharedTopic shared = new SharedTopic(topic.id(), topic.name(), partitions);
-        return groups.submit(LetterLedger.GROUP, new ChangeShares(LetterLedger.GROUP, List.of(shared), List.of()))
+        return groups.submit(
+                        DeadLetterLedger.GROUP,
+                        new AlterSharedTopics(DeadLetterLedger.GROUP, List.of(shared), List.of()))
                 .map(outcome -> {
                     Problems.valueOf(outcome);
                     return ApiReply.noContent();

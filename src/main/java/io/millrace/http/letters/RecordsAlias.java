@@ -39,7 +39,8 @@ final class RecordsAlias {
         if (!body.containsKey(STANDARD)) {
             return request;
         }
-        LetterChoice.read(request.json()); // Validate first, so that an error names the field that the client sent.
+        DeadLetterSelection.read(
+                request.json()); // Validate first, so that an error names the field that the client sent.
         body.put(EARLIER, body.remove(STANDARD));
         return new ApiRequest(
                 request.method(),

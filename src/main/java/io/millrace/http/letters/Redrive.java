@@ -9,7 +9,7 @@ import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.Placed;
-import io.millrace.share.SharePlace;
+import io.millrace.share.SharePartitionId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,30 +33,30 @@ final class Redrive {
     }
 
     /** The result of redriving some records. Immutable. */
-    record Tally(List<Letter> redriven, List<String> failures) {}
+    record Tally(List<DeadLetterRecord> redriven, List<String> failures) {}
 
     /** Returns whether a record is redelivered in place to a share group. */
-    static boolean isInPlace(Letter letter, Destination to) {
-        boolean shared = !letter.says().reason().equals(DeadLetterReason.NACK.label());
-        return to.kind() == Destination.Kind.GROUP || (to.kind() == Destination.Kind.AUTO && shared);
+    static boolean isInPlace(DeadLetterRecord deadLetterRecord, RedriveDestination to) {
+        boolean shared = !deadLetterRecord.says().reason().equals(DeadLetterReason.NACK.label());
+        return to.kind() == RedriveDestination.Kind.GROUP || (to.kind() == RedriveDestination.Kind.AUTO && shared);
     }
 
     /** Groups records by share group, source partition and redrive count. */
     private record Batch(String groupId, TopicPartition source, int redrives) {}
 
-    Future<Tally> redrive(List<Letter> letters, Destination to) {
-        List<Letter> redriven = new ArrayList<>();
+    Future<Tally> redrive(List<DeadLetterRecord> letters, RedriveDestination to) {
+        List<DeadLetterRecord> redriven = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        List<Letter> copied = new ArrayList<>();
-        Map<Batch, List<Letter>> inPlace = new LinkedHashMap<>();
-        for (Letter letter : letters) {
-            if (isInPlace(letter, to)) {
-                var says = letter.says();
+        List<DeadLetterRecord> copied = new ArrayList<>();
+        Map<Batch, List<DeadLetterRecord>> inPlace = new LinkedHashMap<>();
+        for (DeadLetterRecord deadLetterRecord : letters) {
+            if (isInPlace(deadLetterRecord, to)) {
+                var says = deadLetterRecord.says();
                 inPlace.computeIfAbsent(
                                 new Batch(says.groupId(), says.source(), says.redrives()), b -> new ArrayList<>())
-                        .add(letter);
+                        .add(deadLetterRecord);
             } else {
-                copied.add(letter);
+                copied.add(deadLetterRecord);
             }
         }
         List<Future<?>> reopened = new ArrayList<>();
@@ -68,20 +68,29 @@ final class Redrive {
 
     /** A record that retention has deleted is restored from its DLQ copy. */
     private Future<Void> reopen(
-            Batch batch, List<Letter> letters, List<Letter> redriven, List<String> failures, List<Letter> copied) {
+            Batch batch,
+            List<DeadLetterRecord> letters,
+            List<DeadLetterRecord> redriven,
+            List<String> failures,
+            List<DeadLetterRecord> copied) {
         Optional<TopicRegistration> topic = cluster.image().topic(batch.source().topic());
         if (topic.isEmpty()) {
             failures.add("Topic " + batch.source().topic() + " no longer exists.");
             return Future.succeededFuture();
         }
-        SharePlace place = new SharePlace(topic.get().id(), batch.source().partition());
-        List<Long> offsets =
-                letters.stream().map(letter -> letter.says().offset()).toList();
+        SharePartitionId place =
+                new SharePartitionId(topic.get().id(), batch.source().partition());
+        List<Long> offsets = letters.stream()
+                .map(deadLetterRecord -> deadLetterRecord.says().offset())
+                .toList();
         return shares.reopen(batch.groupId(), place, offsets, batch.redrives() + 1)
                 .map(outcome -> {
                     if (outcome instanceof Outcome.Done<Long> start) {
                         letters.forEach(
-                                letter -> (letter.says().offset() >= start.value() ? redriven : copied).add(letter));
+                                deadLetterRecord -> (deadLetterRecord.says().offset() >= start.value()
+                                                ? redriven
+                                                : copied)
+                                        .add(deadLetterRecord));
                     } else {
                         failures.add(((Outcome.Refused<Long>) outcome).refusal().message());
                     }
@@ -89,17 +98,21 @@ final class Redrive {
                 });
     }
 
-    private Future<Void> copy(List<Letter> letters, Destination to, List<Letter> redriven, List<String> failures) {
-        Map<String, List<Letter>> byTopic = new LinkedHashMap<>();
-        for (Letter letter : letters) {
-            String target = to.kind() == Destination.Kind.TOPIC
+    private Future<Void> copy(
+            List<DeadLetterRecord> letters,
+            RedriveDestination to,
+            List<DeadLetterRecord> redriven,
+            List<String> failures) {
+        Map<String, List<DeadLetterRecord>> byTopic = new LinkedHashMap<>();
+        for (DeadLetterRecord deadLetterRecord : letters) {
+            String target = to.kind() == RedriveDestination.Kind.TOPIC
                     ? to.topic()
-                    : letter.says().source().topic();
-            if (letter.isPointer()) {
-                failures.add("The DLQ record at " + letter.partition() + ":" + letter.offset()
+                    : deadLetterRecord.says().source().topic();
+            if (deadLetterRecord.isPointer()) {
+                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
                         + " does not contain the original record, so it can only be redriven to its group.");
             } else {
-                byTopic.computeIfAbsent(target, name -> new ArrayList<>()).add(letter);
+                byTopic.computeIfAbsent(target, name -> new ArrayList<>()).add(deadLetterRecord);
             }
         }
         List<Future<?>> sent = new ArrayList<>();
@@ -113,18 +126,18 @@ final class Redrive {
 
     private Future<Void> send(
             TopicRegistration topic,
-            List<Letter> letters,
-            Destination to,
-            List<Letter> redriven,
+            List<DeadLetterRecord> letters,
+            RedriveDestination to,
+            List<DeadLetterRecord> redriven,
             List<String> failures) {
-        boolean home = to.kind() != Destination.Kind.TOPIC;
+        boolean home = to.kind() != RedriveDestination.Kind.TOPIC;
         List<IncomingRecord> records = letters.stream()
-                .map(letter -> new IncomingRecord(
-                        home ? Optional.of(letter.says().source().partition()) : Optional.empty(),
+                .map(deadLetterRecord -> new IncomingRecord(
+                        home ? Optional.of(deadLetterRecord.says().source().partition()) : Optional.empty(),
                         IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
-                        letter.key(),
-                        letter.value(),
-                        letter.says().own()))
+                        deadLetterRecord.key(),
+                        deadLetterRecord.value(),
+                        deadLetterRecord.says().own()))
                 .toList();
         return producer.produce(topic, records).map(outcomes -> {
             for (int index = 0; index < letters.size(); index++) {

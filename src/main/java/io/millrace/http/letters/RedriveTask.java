@@ -16,7 +16,7 @@ record RedriveTask(
         String filter,
         boolean again,
         long max,
-        Destination to,
+        RedriveDestination to,
         int ratePerSecond,
         long beganMs,
         long endedMs,
@@ -31,7 +31,7 @@ record RedriveTask(
         message = message.length() > MAX_MESSAGE_CHARS ? message.substring(0, MAX_MESSAGE_CHARS) : message;
     }
 
-    static RedriveTask begin(LetterChoice choice, Destination to, int ratePerSecond, long nowMs) {
+    static RedriveTask begin(DeadLetterSelection choice, RedriveDestination to, int ratePerSecond, long nowMs) {
         return new RedriveTask(
                 choice.filter(), choice.again(), choice.max(), to, ratePerSecond, nowMs, 0, RUNNING, 0, 0, "");
     }
@@ -41,8 +41,9 @@ record RedriveTask(
     }
 
     /** Returns the remaining selection. Redriven records are resolved and are therefore not selected again. */
-    LetterChoice choice() {
-        return new LetterChoice(Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven));
+    DeadLetterSelection choice() {
+        return new DeadLetterSelection(
+                Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven));
     }
 
     RedriveTask progress(long more, long moreFailed, String trouble) {
@@ -96,7 +97,7 @@ record RedriveTask(
                 json.getString("filter"),
                 json.getBoolean("again"),
                 json.getValue("max") == null ? Long.MAX_VALUE : json.getLong("max"),
-                Destination.read(JsonFields.read(json.toBuffer())),
+                RedriveDestination.read(JsonFields.read(json.toBuffer())),
                 json.getInteger("rate"),
                 json.getLong("began_ms"),
                 json.getValue("ended_ms") == null ? 0 : json.getLong("ended_ms"),

@@ -6,10 +6,10 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.filter.RecordFilter;
+import io.millrace.http.AsyncLoop;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Steps;
-import io.millrace.http.letters.Askers.Asker;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.letters.DeadLetterScanRequests.Asker;
 import io.millrace.service.metadata.CoordinatorLookup;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the redrive tasks of all DLQ topics while this broker coordinates {@link RedriveNotes#GROUP}. A new coordinator
+ * Runs the redrive tasks of all DLQ topics while this broker coordinates {@link RedriveTaskStore#GROUP}. A new coordinator
  * resumes them. Owned by one context.
  */
 final class RedriveTasks {
@@ -43,9 +43,9 @@ final class RedriveTasks {
     private final int nodeId;
     private final ClusterView cluster;
     private final CoordinatorLookup coordinators;
-    private final RedriveNotes notes;
-    private final LetterReads reads;
-    private final LetterLedger ledger;
+    private final RedriveTaskStore notes;
+    private final DeadLetterReader reads;
+    private final DeadLetterLedger ledger;
     private final Redrive redrive;
     private final Map<TopicId, RedriveTask> running = new HashMap<>();
 
@@ -55,9 +55,9 @@ final class RedriveTasks {
             int nodeId,
             ClusterView cluster,
             CoordinatorLookup coordinators,
-            RedriveNotes notes,
-            LetterReads reads,
-            LetterLedger ledger,
+            RedriveTaskStore notes,
+            DeadLetterReader reads,
+            DeadLetterLedger ledger,
             Redrive redrive) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
@@ -85,7 +85,7 @@ final class RedriveTasks {
     }
 
     private boolean isHere() {
-        return coordinators.ofKnownGroup(RedriveNotes.GROUP) instanceof Outcome.Done<?> done
+        return coordinators.ofKnownGroup(RedriveTaskStore.GROUP) instanceof Outcome.Done<?> done
                 && done.value() instanceof BrokerRegistration broker
                 && broker.nodeId() == nodeId;
     }
@@ -117,7 +117,7 @@ final class RedriveTasks {
 
     Future<RedriveTask> begin(TopicRegistration topic, RedriveTask task) {
         if (running.containsKey(topic.id())) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     "A redrive of " + topic.name()
                             + " is already in progress. Wait for it to finish, or cancel it with DELETE.");
@@ -142,7 +142,7 @@ final class RedriveTasks {
 
     private void run(TopicRegistration topic, RedriveTask task) {
         running.put(topic.id(), task);
-        LetterChoice choice = task.choice();
+        DeadLetterSelection choice = task.choice();
         vertx.executeBlocking(choice::compiled)
                 .compose(filter -> walk(topic, task, choice, filter))
                 .onComplete(done -> end(topic, "done", ""), broken -> {
@@ -151,15 +151,16 @@ final class RedriveTasks {
                 });
     }
 
-    private Future<Void> walk(TopicRegistration topic, RedriveTask task, LetterChoice choice, RecordFilter filter) {
-        return new LetterWalk(reads, ledger, topic, choice, filter, task.beganMs(), Asker.patient())
+    private Future<Void> walk(
+            TopicRegistration topic, RedriveTask task, DeadLetterSelection choice, RecordFilter filter) {
+        return new DeadLetterScan(reads, ledger, topic, choice, filter, task.beganMs(), Asker.patient())
                 .walk(found -> inParts(topic, found))
                 .mapEmpty();
     }
 
-    private Future<Boolean> inParts(TopicRegistration topic, LetterWalk.Found found) {
+    private Future<Boolean> inParts(TopicRegistration topic, DeadLetterScan.Found found) {
         int[] next = {0};
-        return Steps.whileTrue(() -> running.containsKey(topic.id())
+        return AsyncLoop.whileTrue(() -> running.containsKey(topic.id())
                                 && isHere()
                                 && next[0] < found.letters().size()
                         ? part(topic, found, next[0]).map(to -> {
@@ -171,11 +172,11 @@ final class RedriveTasks {
     }
 
     /** Redrives one chunk at the task's rate, and returns where the next one starts. */
-    private Future<Integer> part(TopicRegistration topic, LetterWalk.Found found, int from) {
+    private Future<Integer> part(TopicRegistration topic, DeadLetterScan.Found found, int from) {
         RedriveTask task = Objects.requireNonNull(running.get(topic.id()));
         int most = Math.min(MOST_AT_ONCE, Math.max(1, task.ratePerSecond() / 2));
         int to = Math.min(found.letters().size(), from + most);
-        List<Letter> part = found.letters().subList(from, to);
+        List<DeadLetterRecord> part = found.letters().subList(from, to);
         long pauseMs = Math.max(1, part.size() * 1_000L / task.ratePerSecond());
         Future<Void> paced = vertx.timer(pauseMs, TimeUnit.MILLISECONDS).mapEmpty();
         return once(topic, found, part, task.to())
@@ -198,9 +199,14 @@ final class RedriveTasks {
     }
 
     /** Redrives records of one partition, and only then marks the successful ones as resolved. */
-    Future<Redrive.Tally> once(TopicRegistration topic, LetterWalk.Found found, List<Letter> letters, Destination to) {
+    Future<Redrive.Tally> once(
+            TopicRegistration topic,
+            DeadLetterScan.Found found,
+            List<DeadLetterRecord> letters,
+            RedriveDestination to) {
         return redrive.redrive(letters, to).compose(tally -> {
-            List<Long> offsets = tally.redriven().stream().map(Letter::offset).toList();
+            List<Long> offsets =
+                    tally.redriven().stream().map(DeadLetterRecord::offset).toList();
             return offsets.isEmpty()
                     ? Future.succeededFuture(tally)
                     : ledger.settle(topic, found.partition(), offsets, found.logStart(), true)

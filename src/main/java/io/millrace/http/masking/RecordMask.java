@@ -5,10 +5,10 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.text.FieldNames;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Operation;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,13 +30,13 @@ public final class RecordMask {
     }
 
     /**
-     * Returns the mask for a {@link io.millrace.http.Needs#toLookAtTopic} request. Rejects a caller with only masked
+     * Returns the mask for a {@link io.millrace.http.RequiredPermissions#toLookAtTopic} request. Rejects a caller with only masked
      * access if the topic hides nothing.
      */
-    public static RecordMask of(Rights rights, ClusterView cluster, TopicRegistration topic) {
-        Right whole = Right.onTopic(Operation.READ, topic.name());
-        if (rights.have(whole) || setting(topic).isEmpty()) {
-            rights.require(whole); // Also ends a running stream if the permission is revoked.
+    public static RecordMask of(CallerPermissions callerPermissions, ClusterView cluster, TopicRegistration topic) {
+        RoutePermission whole = RoutePermission.onTopic(Operation.READ, topic.name());
+        if (callerPermissions.have(whole) || setting(topic).isEmpty()) {
+            callerPermissions.require(whole); // Also ends a running stream if the permission is revoked.
             return NONE;
         }
         return new RecordMask(() ->
@@ -74,7 +74,7 @@ public final class RecordMask {
         }
         for (List<String> field : filter.fields()) {
             if (now().hide(field)) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.BAD_FILTER,
                         "The field " + String.join(".", field)
                                 + " is masked for this user and cannot be searched. Remove it from the filter.");

@@ -6,7 +6,7 @@ import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.settings;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
@@ -20,13 +20,13 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.mirror.LinkPlans;
 import io.millrace.mirror.MirrorService;
 import io.millrace.mirror.MirrorSource;
-import io.millrace.mirror.SourceTrouble;
+import io.millrace.mirror.MirrorSourceException;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -58,7 +58,11 @@ public final class MirrorResource {
      * @param readOnly the reason why changes are rejected, or empty if they are allowed
      */
     public MirrorResource(
-            MirrorService mirrors, ClusterView cluster, EveryNode nodes, EveryNode patient, Optional<String> readOnly) {
+            MirrorService mirrors,
+            ClusterView cluster,
+            ScatterGather nodes,
+            ScatterGather patient,
+            Optional<String> readOnly) {
         this.mirrors = mirrors;
         this.cluster = cluster;
         this.reports = new NodeReports(patient);
@@ -123,14 +127,14 @@ public final class MirrorResource {
         String name = request.pathParameter("link");
         MirrorLink link = cluster.image().mirrors().links().get(name);
         if (link == null) {
-            throw new RequestRefused(ProblemCode.LINK_NOT_FOUND, "Link '" + name + "' does not exist.");
+            throw new RequestRejectedException(ProblemCode.LINK_NOT_FOUND, "Link '" + name + "' does not exist.");
         }
         return link;
     }
 
     private void refuseWhereReadOnly() {
         readOnly.ifPresent(why -> {
-            throw new RequestRefused(ProblemCode.READ_ONLY, why);
+            throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
         });
     }
 
@@ -186,7 +190,7 @@ public final class MirrorResource {
 
     private static void requireAddress(MirrorLink link) {
         if (link.address().isBlank()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "The source configuration must include bootstrap.servers, such as kafka.example:9092.");
         }
@@ -222,7 +226,7 @@ public final class MirrorResource {
         boolean startsAcls = after.options().syncsAcls() && !before.options().syncsAcls();
         return foreign.compose(topics -> {
                     if (!topics.isEmpty()) {
-                        throw new RequestRefused(
+                        throw new RequestRejectedException(
                                 ProblemCode.UNPROCESSABLE,
                                 "The cluster at %s has none of the mirrored topics, such as %s, under the same topic ID. Check the address and the permissions."
                                         .formatted(after.address(), topics.get(0)));
@@ -247,8 +251,8 @@ public final class MirrorResource {
         return Future.succeededFuture()
                 .compose(begin -> question.get())
                 .recover(failed -> Future.failedFuture(
-                        failed instanceof SourceTrouble trouble
-                                ? new RequestRefused(ProblemCode.SOURCE_TROUBLE, trouble.sentence())
+                        failed instanceof MirrorSourceException trouble
+                                ? new RequestRejectedException(ProblemCode.SOURCE_TROUBLE, trouble.sentence())
                                 : failed));
     }
 

@@ -5,7 +5,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.NameFilter;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.mirror.LinkHealth;
 import io.millrace.mirror.MirrorService;
 import io.millrace.mirror.MirroredPartition;
@@ -30,9 +30,9 @@ final class MirrorStatus {
 
     private final MirrorService mirrors;
     private final ClusterView cluster;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
 
-    MirrorStatus(MirrorService mirrors, ClusterView cluster, EveryNode nodes) {
+    MirrorStatus(MirrorService mirrors, ClusterView cluster, ScatterGather nodes) {
         this.mirrors = mirrors;
         this.cluster = cluster;
         this.nodes = nodes;
@@ -96,7 +96,7 @@ final class MirrorStatus {
                 .map(answers -> of(link, answers, true).put("unanswered", new JsonArray(answers.unanswered())));
     }
 
-    private JsonObject of(String name, EveryNode.Answers answers, boolean whole) {
+    private JsonObject of(String name, ScatterGather.Answers answers, boolean whole) {
         ClusterImage image = cluster.image();
         MirrorLink link = image.mirrors().links().get(name);
         Map<String, List<JsonObject>> found = new TreeMap<>();

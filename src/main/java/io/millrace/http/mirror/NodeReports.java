@@ -3,9 +3,9 @@ package io.millrace.http.mirror;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.cluster.EveryNode;
-import io.millrace.mirror.SourceTrouble;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.mirror.MirrorSourceException;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
 import io.millrace.mirror.compare.Report;
@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
 final class NodeReports {
     private static final int MAX_NAMED = 5;
 
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
 
-    NodeReports(EveryNode nodes) {
+    NodeReports(ScatterGather nodes) {
         this.nodes = nodes;
     }
 
@@ -31,8 +31,8 @@ final class NodeReports {
         nodes.register(
                 step,
                 request -> own.apply(request)
-                        .otherwise(failure ->
-                                Report.EMPTY.plus(Difference.unknown(Check.RECORDS, SourceTrouble.messageOf(failure))))
+                        .otherwise(failure -> Report.EMPTY.plus(
+                                Difference.unknown(Check.RECORDS, MirrorSourceException.messageOf(failure))))
                         .map(report -> ApiReply.json(new JsonArray()
                                 .add(json(report).put("offsets_partitions", report.offsetsPartitions())))));
     }
@@ -87,7 +87,7 @@ final class NodeReports {
                     .map(difference -> "\n  " + difference)
                     .collect(Collectors.joining());
             String more = blocking.size() > MAX_NAMED ? "\n  and more" : "";
-            throw new RequestRefused(ProblemCode.ILLEGAL_STATE, heading + named + more);
+            throw new RequestRejectedException(ProblemCode.ILLEGAL_STATE, heading + named + more);
         }
     }
 }

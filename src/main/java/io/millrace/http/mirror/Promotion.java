@@ -8,10 +8,10 @@ import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.mirror.MirrorService;
+import io.millrace.mirror.MirrorSourceException;
 import io.millrace.mirror.SourceComparisons.Comparison;
-import io.millrace.mirror.SourceTrouble;
 import io.millrace.mirror.VerifyScope;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
@@ -67,7 +67,7 @@ final class Promotion {
                     cutOver,
                     cutOver ? body.number("quiet_ms", 0, MAX_QUIET_MS) : Optional.empty());
         } catch (IllegalArgumentException invalid) {
-            throw new RequestRefused(ProblemCode.UNPROCESSABLE, String.valueOf(invalid.getMessage()));
+            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -101,7 +101,7 @@ final class Promotion {
                     link.name(), new VerifyScope(scope.topics(), scope.skipped(), false, Optional.empty()), request);
         }
         if (link.options().paused()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "The link '%s' is paused. Resume it first: millrace mirror resume %s"
                             .formatted(link.name(), link.name()));
@@ -133,7 +133,7 @@ final class Promotion {
         return Report.EMPTY.plus(Difference.unknown(
                 Check.RECORDS,
                 "Nothing could be compared. "
-                        + (failure instanceof TimeoutException ? timeout : SourceTrouble.messageOf(failure))));
+                        + (failure instanceof TimeoutException ? timeout : MirrorSourceException.messageOf(failure))));
     }
 
     /** The end offsets of the source must be the same before and after the verification. */
@@ -149,7 +149,7 @@ final class Promotion {
                                 refuseWhileWritten(last.writtenSince(first));
                                 NodeReports.requireClean(report, "Not ready for the cut-over:");
                                 if (!last.topics().equals(first.topics())) {
-                                    throw new RequestRefused(
+                                    throw new RequestRejectedException(
                                             ProblemCode.ILLEGAL_STATE,
                                             "The set of mirrored topics changed during the verification. Try again.");
                                 }
@@ -179,7 +179,7 @@ final class Promotion {
 
     private static void refuseWhileMissing(Comparison comparison) {
         if (!comparison.remade().isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     ("These topics were deleted and recreated at the source: %s. The mirror topics contain the"
                                     + " records of the old topics. Delete them to mirror the new topics, or fail over to keep the"
@@ -188,7 +188,7 @@ final class Promotion {
         }
         JsonObject missing = byTopic(comparison.missing());
         if (!missing.isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     ("%d records are not mirrored yet, in %s. Wait for the mirror to catch up, or fail over"
                                     + " without them.")
@@ -204,7 +204,7 @@ final class Promotion {
     private static void refuseWhileWritten(Map<TopicPartition, Long> written) {
         JsonObject topics = byTopic(written);
         if (!topics.isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
                     ("Producers are still writing to %s at the source. Stop them first, or fail over without their"
                                     + " new records.")

@@ -1,19 +1,19 @@
 package io.millrace.http.people;
 
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AuthorizationDecision;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
-import io.millrace.security.access.Verdict;
 import io.millrace.service.AccessService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -52,13 +52,13 @@ final class ExplainResource {
     /** Explains one operation or, if none is given, every operation of the resource type. */
     private Future<ApiReply> explain(ApiRequest request) {
         if (!access.isOn()) {
-            throw RuleResource.withoutControl();
+            throw AclResource.withoutControl();
         }
         Caller caller = new Caller(
-                RuleWords.principal(needed(request, "principal")),
+                AclJson.principal(needed(request, "principal")),
                 request.queryParameter("host").orElse("127.0.0.1"),
                 groups(request));
-        ResourceKind kind = RuleWords.one(ResourceKind.values(), "resource_type", needed(request, "resource_type"));
+        ResourceKind kind = AclJson.one(ResourceKind.values(), "resource_type", needed(request, "resource_type"));
         String name = kind == ResourceKind.CLUSTER ? ResourcePattern.CLUSTER_NAME : needed(request, "resource_name");
         JsonObject reply = new JsonObject()
                 .put("principal", caller.principal())
@@ -67,12 +67,11 @@ final class ExplainResource {
                 .put("host", caller.host());
         Function<Operation, JsonObject> decision = operation -> decision(caller, operation, kind, name);
         return Future.succeededFuture(ApiReply.json(request.queryParameter("operation")
-                .map(word -> reply.mergeIn(decision.apply(RuleWords.one(Operation.values(), "operation", word))))
+                .map(word -> reply.mergeIn(decision.apply(AclJson.one(Operation.values(), "operation", word))))
                 .orElseGet(() -> reply.put(
                         "decisions",
-                        new JsonArray(RuleWords.operations(kind).stream()
-                                .map(decision)
-                                .toList())))));
+                        new JsonArray(
+                                AclJson.operations(kind).stream().map(decision).toList())))));
     }
 
     private static Set<String> groups(ApiRequest request) {
@@ -83,20 +82,21 @@ final class ExplainResource {
     }
 
     private JsonObject decision(Caller caller, Operation operation, ResourceKind kind, String name) {
-        Verdict verdict = access.explain(caller, operation, kind, name).orElseThrow(RuleResource::withoutControl);
+        AuthorizationDecision authorizationDecision =
+                access.explain(caller, operation, kind, name).orElseThrow(AclResource::withoutControl);
         JsonArray reasons = new JsonArray();
-        verdict.rules().stream().limit(MAX_REASONS).forEach(rule -> reasons.add(reason(rule, caller)));
+        authorizationDecision.rules().stream().limit(MAX_REASONS).forEach(rule -> reasons.add(reason(rule, caller)));
         return new JsonObject()
                 .put("operation", operation.name())
-                .put("allowed", verdict.allowed())
-                .put("reason", verdict.reason().name())
+                .put("allowed", authorizationDecision.allowed())
+                .put("reason", authorizationDecision.reason().name())
                 .put("acls", reasons)
-                .put("acls_total", verdict.rules().size());
+                .put("acls_total", authorizationDecision.rules().size());
     }
 
     /** Renders an ACL. For a role's ACL, adds the user or group {@code through} which the caller has the role. */
-    private JsonObject reason(AccessRule rule, Caller caller) {
-        JsonObject reason = RuleWords.json(rule);
+    private JsonObject reason(AclEntry rule, Caller caller) {
+        JsonObject reason = AclJson.json(rule);
         access.roles().through(rule.principal(), caller).ifPresent(member -> reason.put("through", member));
         return reason;
     }
@@ -105,7 +105,7 @@ final class ExplainResource {
         return request.queryParameter(name)
                 .filter(value -> !value.isEmpty())
                 .orElseThrow(
-                        () -> new RequestRefused(
+                        () -> new RequestRejectedException(
                                 ProblemCode.BAD_PARAMETER,
                                 "The parameter '" + name
                                         + "' is missing. Example: principal=ann&operation=read&resource_type=topic&resource_name=orders."));

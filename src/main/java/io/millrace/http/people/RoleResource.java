@@ -3,7 +3,7 @@ package io.millrace.http.people;
 import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static java.util.stream.Collectors.counting;
@@ -15,12 +15,12 @@ import io.millrace.http.JsonFields;
 import io.millrace.http.Page;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
-import io.millrace.security.access.AccessControl;
-import io.millrace.security.access.AccessRule;
-import io.millrace.security.access.AccessRules;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
 import io.millrace.security.access.RoleMember;
 import io.millrace.security.access.Roles;
 import io.millrace.service.AccessService;
@@ -42,18 +42,18 @@ final class RoleResource {
     private static final int CREATED = 201;
 
     private final AccessService access;
-    private final AccessControl control;
-    private final People people;
+    private final AclAuthorizer control;
+    private final KnownPrincipals knownPrincipals;
 
     /**
      * Creates the resource.
      *
      * @param access rejects changes if the broker's HTTP API is read-only
      */
-    RoleResource(AccessService access, AccessControl control, People people) {
+    RoleResource(AccessService access, AclAuthorizer control, KnownPrincipals knownPrincipals) {
         this.access = access;
         this.control = control;
-        this.people = people;
+        this.knownPrincipals = knownPrincipals;
     }
 
     void addTo(RouteTable.Builder routes) {
@@ -68,8 +68,8 @@ final class RoleResource {
     private Future<ApiReply> list(ApiRequest request) {
         refuseWithoutControl();
         Page page = Page.of(request);
-        AccessRules now = access.index();
-        Map<String, Long> rules = now.all().stream().collect(groupingBy(AccessRule::principal, counting()));
+        AclSet now = access.index();
+        Map<String, Long> rules = now.all().stream().collect(groupingBy(AclEntry::principal, counting()));
         List<String> found = now.roleNames().stream().filter(page::finds).toList();
         return Future.succeededFuture(page.reply(
                 "roles",
@@ -93,11 +93,11 @@ final class RoleResource {
         body.end();
         refuseBlanks(role, members);
         if (members.isEmpty()) {
-            throw RuleWords.wrong("Specify at least one member. A role consists of its members and the ACLs for "
+            throw AclJson.wrong("Specify at least one member. A role consists of its members and the ACLs for "
                     + Roles.principal(role) + ".");
         }
         if (!access.roles().of(role).isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ROLE_EXISTS, "Role '" + role + "' already exists. Use PATCH to add members.");
         }
         return alter(request, role, members, List.of())
@@ -125,20 +125,20 @@ final class RoleResource {
                 .flatMap(member -> new RoleMember(role, member).complaintOfGrant().stream())
                 .findFirst()
                 .ifPresent(why -> {
-                    throw RuleWords.wrong(why);
+                    throw AclJson.wrong(why);
                 });
     }
 
     private static String member(String role, String who) {
-        RoleMember member = new RoleMember(role, RuleWords.principal(who));
+        RoleMember member = new RoleMember(role, AclJson.principal(who));
         member.complaint().ifPresent(why -> {
-            throw RuleWords.wrong(why);
+            throw AclJson.wrong(why);
         });
         return member.member();
     }
 
     private Future<JsonObject> alter(ApiRequest request, String role, List<String> gets, List<String> loses) {
-        AccessRules before = access.index();
+        AclSet before = access.index();
         Set<String> members = new HashSet<>(before.roles().of(role));
         members.addAll(gets);
         loses.forEach(members::remove);
@@ -153,27 +153,27 @@ final class RoleResource {
 
     private Future<ApiReply> delete(ApiRequest request) {
         String role = known(request);
-        AccessRules before = access.index();
-        List<AccessRule> rules = before.forRole(role);
-        List<AccessRule> others =
+        AclSet before = access.index();
+        List<AclEntry> rules = before.forRole(role);
+        List<AclEntry> others =
                 before.all().stream().filter(rule -> !rules.contains(rule)).toList();
-        AccessRules after = before.with(others).with(before.roles().with(role, Set.of()));
+        AclSet after = before.with(others).with(before.roles().with(role, Set.of()));
         JsonObject reply = json(role, before.roles().of(role), rules.size())
-                .put("acls", RuleResource.json(rules))
+                .put("acls", AclResource.json(rules))
                 .put("effects", effects(before, after, role, request));
         return request.querySwitch("dry_run")
                 ? Future.succeededFuture(ApiReply.json(reply))
                 : access.deleteRole(role)
-                        .map(outcome -> ApiReply.json(reply.put("acls", RuleResource.json(Problems.valueOf(outcome)))));
+                        .map(outcome -> ApiReply.json(reply.put("acls", AclResource.json(Problems.valueOf(outcome)))));
     }
 
-    private JsonObject effects(AccessRules before, AccessRules after, String role, ApiRequest request) {
-        return Effects.of(
+    private JsonObject effects(AclSet before, AclSet after, String role, ApiRequest request) {
+        return AclChangeImpact.of(
                         control,
                         before,
                         after,
                         before.forRole(role),
-                        people.principals(before),
+                        knownPrincipals.principals(before),
                         CallerHeaders.read(request))
                 .json();
     }
@@ -181,9 +181,9 @@ final class RoleResource {
     private String known(ApiRequest request) {
         refuseWithoutControl();
         String role = request.pathParameter("role");
-        AccessRules now = access.index();
+        AclSet now = access.index();
         if (now.roles().of(role).isEmpty() && now.forRole(role).isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.ROLE_NOT_FOUND,
                     "Role '" + role + "' does not exist. Use GET /admin/roles to list roles.");
         }
@@ -192,7 +192,7 @@ final class RoleResource {
 
     private void refuseWithoutControl() {
         if (!access.isOn()) {
-            throw RuleResource.withoutControl();
+            throw AclResource.withoutControl();
         }
     }
 }

@@ -2,13 +2,13 @@ package io.millrace.http.people;
 
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.controller.UserChange;
 import io.millrace.common.Secret;
-import io.millrace.common.text.Blanks;
+import io.millrace.common.text.Whitespace;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -16,13 +16,13 @@ import io.millrace.http.Page;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.CallerHeaders;
-import io.millrace.security.access.AccessControl;
-import io.millrace.security.access.AccessRule;
-import io.millrace.security.access.AccessRules;
-import io.millrace.security.login.NewPassword;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.login.PasswordGenerator;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.service.AccessService;
 import io.millrace.service.metadata.UserService;
@@ -49,20 +49,25 @@ final class UserResource {
     private final Vertx vertx;
     private final UserService users;
     private final AccessService access;
-    private final AccessControl control;
-    private final People people;
+    private final AclAuthorizer control;
+    private final KnownPrincipals knownPrincipals;
 
     /**
      * Creates the resource.
      *
      * @param users rejects changes if the broker's HTTP API is read-only, as does {@code access}
      */
-    UserResource(Vertx vertx, UserService users, AccessService access, AccessControl control, People people) {
+    UserResource(
+            Vertx vertx,
+            UserService users,
+            AccessService access,
+            AclAuthorizer control,
+            KnownPrincipals knownPrincipals) {
         this.vertx = vertx;
         this.users = users;
         this.access = access;
         this.control = control;
-        this.people = people;
+        this.knownPrincipals = knownPrincipals;
     }
 
     void addTo(RouteTable.Builder routes) {
@@ -77,7 +82,7 @@ final class UserResource {
     private Future<ApiReply> list(ApiRequest request) {
         Page page = Page.of(request);
         Map<String, Long> rules =
-                access.rules().stream().collect(Collectors.groupingBy(AccessRule::principal, Collectors.counting()));
+                access.rules().stream().collect(Collectors.groupingBy(AclEntry::principal, Collectors.counting()));
         Map<String, List<ScramCredential>> known = users.users().credentials();
         List<String> found =
                 known.keySet().stream().filter(page::finds).sorted().toList();
@@ -87,20 +92,22 @@ final class UserResource {
                 user -> new JsonObject()
                         .put("name", user)
                         .put("mechanisms", mechanisms(known.getOrDefault(user, List.of())))
-                        .put("acls", rules.getOrDefault(People.principal(user), 0L))
+                        .put("acls", rules.getOrDefault(KnownPrincipals.principal(user), 0L))
                         .put("you", isCaller(user, request)));
         return Future.succeededFuture(ApiReply.json(reply.put("advice", advice())
-                .put("protocol", people.protocol().orElse(null))
+                .put("protocol", knownPrincipals.protocol().orElse(null))
                 .put(
                         "no_passwords",
-                        PrivateWay.complaint(request).map(Problem::detail).orElse(null))));
+                        SecureTransportCheck.complaint(request)
+                                .map(Problem::detail)
+                                .orElse(null))));
     }
 
     /** Returns config advice if unauthenticated access is possible, and otherwise null. */
     private @Nullable String advice() {
-        return people.open().isEmpty()
+        return knownPrincipals.open().isEmpty()
                 ? null
-                : "Clients can connect without authentication through " + String.join(", ", people.open())
+                : "Clients can connect without authentication through " + String.join(", ", knownPrincipals.open())
                         + ". To require authentication, use a SASL_SSL listener, and set http.login=true for HTTP.";
     }
 
@@ -112,7 +119,7 @@ final class UserResource {
     }
 
     private static boolean isCaller(String user, ApiRequest request) {
-        return CallerHeaders.read(request).principal().equals(People.principal(user));
+        return CallerHeaders.read(request).principal().equals(KnownPrincipals.principal(user));
     }
 
     /**
@@ -126,16 +133,16 @@ final class UserResource {
         Optional<Secret> given = givenPassword(body);
         body.end();
         if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isISOControl)) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "A username must be 1 to " + MAX_NAME
                             + " characters long and must not contain non-printable characters.");
         }
-        Blanks.complaint(name).ifPresent(why -> {
-            throw new RequestRefused(ProblemCode.UNPROCESSABLE, why);
+        Whitespace.complaint(name).ifPresent(why -> {
+            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
         });
         if (!users.users().of(name).isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.USER_EXISTS,
                     "User '" + name
                             + "' already exists. You can change the password without affecting the user's ACLs.");
@@ -157,7 +164,7 @@ final class UserResource {
     private static Optional<Secret> givenPassword(JsonFields body) {
         Optional<String> password = body.text("password");
         if (password.filter(String::isEmpty).isPresent()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "The password must not be empty. Omit the field to generate a password.");
         }
@@ -165,13 +172,13 @@ final class UserResource {
     }
 
     private static void refuseOpenWay(ApiRequest request) {
-        PrivateWay.complaint(request).ifPresent(problem -> {
-            throw new RequestRefused(problem);
+        SecureTransportCheck.complaint(request).ifPresent(problem -> {
+            throw new RequestRejectedException(problem);
         });
     }
 
     private Future<JsonObject> setPassword(String user, Optional<Secret> given) {
-        Secret password = given.orElseGet(NewPassword::make);
+        Secret password = given.orElseGet(PasswordGenerator::make);
         JsonObject reply = new JsonObject().put("name", user);
         if (given.isEmpty()) {
             reply.put("password", password.reveal());
@@ -191,15 +198,15 @@ final class UserResource {
     private Future<ApiReply> delete(ApiRequest request) {
         String user = known(request);
         boolean withRules = request.querySwitch("acls");
-        List<AccessRule> rules = access.rules().stream()
-                .filter(rule -> rule.principal().equals(People.principal(user)))
+        List<AclEntry> rules = access.rules().stream()
+                .filter(rule -> rule.principal().equals(KnownPrincipals.principal(user)))
                 .toList();
         JsonArray shown = new JsonArray();
-        rules.forEach(rule -> shown.add(RuleWords.json(rule)));
+        rules.forEach(rule -> shown.add(AclJson.json(rule)));
         JsonObject reply = new JsonObject()
                 .put("name", user)
                 .put("acls", shown)
-                .put("roles", new JsonArray(access.roles().ofMember(People.principal(user))))
+                .put("roles", new JsonArray(access.roles().ofMember(KnownPrincipals.principal(user))))
                 .put("you", isCaller(user, request))
                 .put("nobody_left", isLast(user));
         if (request.querySwitch("dry_run")) {
@@ -215,7 +222,7 @@ final class UserResource {
     }
 
     private Future<ApiReply> removeRules(String user, JsonObject reply) {
-        return access.remove(List.of(rule -> rule.principal().equals(People.principal(user))))
+        return access.remove(List.of(rule -> rule.principal().equals(KnownPrincipals.principal(user))))
                 .map(outcome -> {
                     Problems.valueOf(outcome);
                     return ApiReply.json(reply);
@@ -224,17 +231,17 @@ final class UserResource {
 
     /** Returns whether this is the last user who may change users and ACLs. */
     private boolean isLast(String user) {
-        AccessRules rules = access.index();
-        Set<String> before = people.principals(rules);
+        AclSet rules = access.index();
+        Set<String> before = knownPrincipals.principals(rules);
         Set<String> after = new HashSet<>(before);
-        after.remove(People.principal(user));
-        return Effects.anybodyRules(control, before) && !Effects.anybodyRules(control, after);
+        after.remove(KnownPrincipals.principal(user));
+        return AclChangeImpact.anybodyRules(control, before) && !AclChangeImpact.anybodyRules(control, after);
     }
 
     private String known(ApiRequest request) {
         String user = request.pathParameter("user");
         if (users.users().of(user).isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.USER_NOT_FOUND,
                     "User '" + user + "' does not exist. Use GET /admin/users to list users.");
         }

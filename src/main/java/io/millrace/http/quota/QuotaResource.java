@@ -2,21 +2,21 @@ package io.millrace.http.quota;
 
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.settings;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.common.Clock;
-import io.millrace.common.text.Blanks;
+import io.millrace.common.text.Whitespace;
 import io.millrace.config.Quantity;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.quota.QuotaChange;
 import io.millrace.quota.QuotaEntity;
 import io.millrace.quota.QuotaKind;
@@ -50,7 +50,7 @@ public final class QuotaResource {
     private final QuotaMeters meters;
     private final QuotaRates rates;
     private final QuotaService quotas;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
     private final int nodeId;
 
     /**
@@ -58,7 +58,7 @@ public final class QuotaResource {
      *
      * @param quotas rejects changes if the broker's HTTP API is read-only
      */
-    public QuotaResource(QuotaMeters meters, QuotaService quotas, EveryNode nodes, Clock clock, int nodeId) {
+    public QuotaResource(QuotaMeters meters, QuotaService quotas, ScatterGather nodes, Clock clock, int nodeId) {
         this.meters = meters;
         this.rates = new QuotaRates(meters, clock);
         this.quotas = quotas;
@@ -152,7 +152,7 @@ public final class QuotaResource {
         body.end();
         QuotaChange change = new QuotaChange(names, wishes);
         change.complaint().ifPresent(why -> {
-            throw new RequestRefused(ProblemCode.UNPROCESSABLE, why);
+            throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
         });
         Map<QuotaKind, Double> before = meters.quotas().limits().getOrDefault(change.entity(), Map.of());
         if (before.isEmpty()) {
@@ -174,16 +174,16 @@ public final class QuotaResource {
     private static void refuseBlanks(QuotaEntity entity) {
         entity.names().values().stream()
                 .flatMap(Optional::stream)
-                .flatMap(name -> Blanks.complaint(name).stream())
+                .flatMap(name -> Whitespace.complaint(name).stream())
                 .findFirst()
                 .ifPresent(why -> {
-                    throw new RequestRefused(ProblemCode.UNPROCESSABLE, why);
+                    throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, why);
                 });
     }
 
     private static double rate(String kind, String text) {
         return number(Quantity.plain(kind, text))
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE,
                         kind + " must be a number, not '" + text + "'."
                                 + (kind.endsWith("_byte_rate") ? " Examples: 1000000, 1MB." : "")));

@@ -3,7 +3,7 @@ package io.millrace.http.records;
 import io.millrace.http.ApiReply;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public enum EmbeddedFormat {
     /** Returns the format with this name. */
     public static EmbeddedFormat named(String name) {
         return find(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER,
                         "Unknown format '" + name
                                 + "'. Valid values: json, binary, text, avro, protobuf, jsonschema."));
@@ -65,7 +65,7 @@ public enum EmbeddedFormat {
         if (mediaType.equals(ApiReply.JSON) || mediaType.equals(MediaTypes.KAFKA_V2)) {
             return JSON;
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.UNSUPPORTED_MEDIA_TYPE,
                 "Records cannot be sent as '" + mediaType + "'. Use " + mediaTypes() + ".");
     }

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
-import io.millrace.common.Quoted;
-import io.millrace.http.JsonComplaint;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.StrimziValidation;
 import io.millrace.record.RecordHeader;
 import java.io.IOException;
@@ -48,7 +48,7 @@ public final class RecordParser {
     public static List<IncomingRecord> records(byte[] body, EmbeddedFormat format, boolean valuesNeeded) {
         try (JsonParser parser = JSON.createParser(body)) {
             if (parser.nextToken() == null) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.UNPROCESSABLE, "The request body is empty. It must contain records.");
             }
             expect(parser, parser.currentToken(), JsonToken.START_OBJECT, "the request body", 1);
@@ -66,7 +66,7 @@ public final class RecordParser {
             }
             end(parser, 1);
             if (records.isEmpty()) {
-                throw new RequestRefused(ProblemCode.UNPROCESSABLE, "The request body contains no records.");
+                throw new RequestRejectedException(ProblemCode.UNPROCESSABLE, "The request body contains no records.");
             }
             return records;
         } catch (IOException malformed) {
@@ -79,15 +79,15 @@ public final class RecordParser {
             throws IOException {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             if (records.size() == MAX_RECORDS) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.BODY_TOO_LARGE,
                         "The request body contains more than " + MAX_RECORDS + " records. Send them as NDJSON.");
             }
             try {
                 records.add(record(parser, body, 0, format, valuesNeeded, 1));
-            } catch (RequestRefused refused) {
+            } catch (RequestRejectedException refused) {
                 Problem problem = refused.problem();
-                throw new RequestRefused(new Problem(
+                throw new RequestRejectedException(new Problem(
                         problem.code(),
                         "In records[" + records.size() + "]: " + problem.detail(),
                         problem.inStrimzi()));
@@ -144,7 +144,7 @@ public final class RecordParser {
             }
         }
         if (!valued) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_REQUEST,
                     "A record has no 'value' field. To send a null value, set it to null.",
                     "Instance does not have required property \"value\"");
@@ -172,7 +172,7 @@ public final class RecordParser {
                     .slice();
         }
         if (parser.currentToken() != JsonToken.VALUE_STRING) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_RECORD,
                     "In " + format.lowerName() + " format, the record " + field
                             + " must be a string. Use json format for other types.",
@@ -230,7 +230,7 @@ public final class RecordParser {
             }
         }
         if (key == null) {
-            throw new RequestRefused(ProblemCode.BAD_RECORD, "A header has no key.");
+            throw new RequestRejectedException(ProblemCode.BAD_RECORD, "A header has no key.");
         }
         return new RecordHeader(key, value);
     }
@@ -239,9 +239,9 @@ public final class RecordParser {
         try {
             return Base64.getDecoder().decode(text);
         } catch (IllegalArgumentException wrong) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_BASE64,
-                    "The " + field + " is not valid base64: " + Quoted.ended(wrong.getMessage()));
+                    "The " + field + " is not valid base64: " + EmbeddedMessage.ended(wrong.getMessage()));
         }
     }
 
@@ -253,7 +253,7 @@ public final class RecordParser {
                 return value;
             }
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_RECORD, "The record " + field + " must be an integer between 0 and " + most + ".");
     }
 
@@ -265,7 +265,7 @@ public final class RecordParser {
                     ? "an object"
                     : wanted == JsonToken.START_ARRAY ? "an array" : "a string";
             JsonLocation place = parser.currentTokenLocation();
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_RECORD,
                     "At line " + (firstLine + place.getLineNr() - 1) + ", column " + place.getColumnNr() + ": " + what
                             + " must be " + expected + ".");
@@ -275,22 +275,23 @@ public final class RecordParser {
     private static void end(JsonParser parser, long firstLine) throws IOException {
         if (parser.nextToken() != null) {
             JsonLocation place = parser.currentTokenLocation();
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_JSON,
                     "Unexpected content after the end of the JSON value (line " + (firstLine + place.getLineNr() - 1)
                             + ", column " + place.getColumnNr() + ").");
         }
     }
 
-    private static RequestRefused unknown(JsonParser parser, String where, String known) throws IOException {
-        return new RequestRefused(
+    private static RequestRejectedException unknown(JsonParser parser, String where, String known) throws IOException {
+        return new RequestRejectedException(
                 ProblemCode.UNKNOWN_FIELD,
                 "Unknown field '" + parser.currentName() + "' in " + where + ". Valid fields: " + known + ".",
                 StrimziValidation.unknownProperty(parser.currentName()));
     }
 
-    private static RequestRefused malformed(IOException failure, long firstLine) {
-        return new RequestRefused(
-                ProblemCode.BAD_JSON, "The records are not valid JSON: " + JsonComplaint.of(failure, firstLine) + ".");
+    private static RequestRejectedException malformed(IOException failure, long firstLine) {
+        return new RequestRejectedException(
+                ProblemCode.BAD_JSON,
+                "The records are not valid JSON: " + JsonSyntaxError.of(failure, firstLine) + ".");
     }
 }

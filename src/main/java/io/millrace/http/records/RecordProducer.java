@@ -2,8 +2,8 @@ package io.millrace.http.records;
 
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.TopicConfig;
 import io.millrace.http.cluster.RoutedAppends;
 import io.millrace.record.RecordBatch;

@@ -3,9 +3,9 @@ package io.millrace.http.records;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.millrace.http.JsonComplaint;
+import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,9 +29,9 @@ public final class RecordTexts {
             }
             return records;
         } catch (IOException malformed) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.INTERNAL,
-                    "A broker returned records that are not valid JSON: " + JsonComplaint.of(malformed) + ".");
+                    "A broker returned records that are not valid JSON: " + JsonSyntaxError.of(malformed) + ".");
         }
     }
 }

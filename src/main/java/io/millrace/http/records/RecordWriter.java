@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.record.RecordHeader;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
@@ -131,9 +131,9 @@ public final class RecordWriter {
         }
     }
 
-    private static RequestRefused mismatch(OutgoingRecord record, String what) {
+    private static RequestRejectedException mismatch(OutgoingRecord record, String what) {
         String which = record.topic() + "-" + record.partition() + " at offset " + record.offset() + " " + what;
-        return new RequestRefused(
+        return new RequestRejectedException(
                 ProblemCode.FORMAT_MISMATCH,
                 "The key or value of " + which + ". Read it in binary format (" + EmbeddedFormat.BINARY.mediaType()
                         + "), or seek past it.",

@@ -11,7 +11,7 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.service.schema.Registrations;
 import io.millrace.service.schema.SchemaService;
@@ -75,7 +75,7 @@ final class ChangeResource {
     private Future<ApiReply> registered(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         Map<String, @Nullable Object> body = RegistryRequest.body(request);
-        SchemaContent content = SeenReferences.checked(request, subject, RegistryRequest.registration(body));
+        SchemaContent content = VisibleReferences.checked(request, subject, RegistryRequest.registration(body));
         boolean any = RegistryRequest.number(body, "id") == 0 && RegistryRequest.number(body, "version") == 0;
         return (any ? schemas.known(subject, content) : Future.succeededFuture(Optional.<SchemaVersion>empty()))
                 .compose(known -> known.isPresent()
@@ -92,8 +92,8 @@ final class ChangeResource {
     private Future<ApiReply> found(ApiRequest request, SubjectName subject, SchemaContent content) {
         return schemas.current()
                 .compose(view -> schemas.find(subject, content, RegistryRequest.isOn(request, "normalize"), false))
-                .map(Rulings::valueOf)
-                .map(found -> found.orElseThrow(() -> new RequestRefused(
+                .map(RegistryProblems::valueOf)
+                .map(found -> found.orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.READ_ONLY,
                         "The HTTP API of this broker is read-only (http.read.only). The schema is not registered"
                                 + " under subject " + subject + " and cannot be registered through this broker.")))
@@ -110,7 +110,7 @@ final class ChangeResource {
                         RegistryRequest.number(body, "id"),
                         RegistryRequest.number(body, "version"),
                         RegistryRequest.isOn(request, "normalize"))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(registered -> SchemaJson.reply(
                         SchemaJson.registered(registered.id(), registered.version(), registered.content())));
     }
@@ -118,7 +118,7 @@ final class ChangeResource {
     private Future<ApiReply> deleteSubject(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         return schemas.submit(new DeleteSubject(subject, RegistryRequest.isOn(request, "permanent")))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(versions -> SchemaJson.reply(new JsonArray(versions)));
     }
 
@@ -126,7 +126,7 @@ final class ChangeResource {
         SubjectName subject = RegistryRequest.subject(request);
         return schemas.deleteVersion(
                         subject, RegistryRequest.version(request), RegistryRequest.isOn(request, "permanent"))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(SchemaJson::reply);
     }
 }

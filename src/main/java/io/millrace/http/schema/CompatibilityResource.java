@@ -2,7 +2,7 @@ package io.millrace.http.schema;
 
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.coordinator.schema.Ruling;
+import io.millrace.coordinator.schema.RegistryResult;
 import io.millrace.coordinator.schema.SchemaContent;
 import io.millrace.coordinator.schema.SchemaVersion;
 import io.millrace.coordinator.schema.SubjectName;
@@ -50,7 +50,7 @@ final class CompatibilityResource {
     private Future<ApiReply> withAll(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =
-                SeenReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
+                VisibleReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
         return schemas.current()
                 .compose(view -> registrations.complaints(subject, content, RegistryRequest.isOn(request, "normalize")))
                 .map(complaints -> answer(request, complaints));
@@ -65,7 +65,7 @@ final class CompatibilityResource {
                     ? versions.latest()
                     : versions.find(number.get()).filter(found -> !found.deleted());
             if (version.isEmpty() && number.isPresent()) {
-                throw Missing.in(
+                throw RegistryNotFound.in(
                         view,
                         versions.latest().isEmpty() ? ProblemCode.SUBJECT_NOT_FOUND : ProblemCode.VERSION_NOT_FOUND,
                         "Version " + number.get() + " of subject " + subject + " does not exist.");
@@ -76,14 +76,14 @@ final class CompatibilityResource {
 
     private Future<ApiReply> check(ApiRequest request, SubjectName subject, List<SchemaVersion> against) {
         SchemaContent content =
-                SeenReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
+                VisibleReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
         return registrations
                 .complaints(subject, content, RegistryRequest.isOn(request, "normalize"), against)
                 .map(complaints -> answer(request, complaints));
     }
 
-    private static ApiReply answer(ApiRequest request, Ruling<List<String>> ruling) {
-        List<String> complaints = Rulings.valueOf(ruling);
+    private static ApiReply answer(ApiRequest request, RegistryResult<List<String>> registryResult) {
+        List<String> complaints = RegistryProblems.valueOf(registryResult);
         JsonObject json = new JsonObject().put("is_compatible", complaints.isEmpty());
         return SchemaJson.reply(
                 RegistryRequest.isOn(request, "verbose") ? json.put("messages", new JsonArray(complaints)) : json);

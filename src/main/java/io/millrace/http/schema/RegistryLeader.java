@@ -6,7 +6,7 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.service.schema.SchemaService;
 import io.vertx.core.Future;
@@ -60,7 +60,7 @@ final class RegistryLeader {
                     }
                     if (fate == Fate.UNKNOWN) {
                         return Future.failedFuture(
-                                new RequestRefused(
+                                new RequestRejectedException(
                                         ProblemCode.REGISTRY_FORWARDING,
                                         "The registry leader did not respond. Check whether the change was applied before you retry."));
                     }
@@ -74,7 +74,7 @@ final class RegistryLeader {
         if (leader instanceof Outcome.Done<Integer> done) {
             return done.value();
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.NO_REGISTRY_LEADER,
                 ((Outcome.Refused<Integer>) leader).refusal().message());
     }
@@ -105,7 +105,7 @@ final class RegistryLeader {
         }
 
         static Fate of(Throwable failure) {
-            if (!(failure instanceof RequestRefused refused)) {
+            if (!(failure instanceof RequestRejectedException refused)) {
                 return ANSWERED;
             }
             ProblemCode code = refused.problem().code();

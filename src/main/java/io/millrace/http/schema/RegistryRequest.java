@@ -5,9 +5,9 @@ import io.millrace.coordinator.schema.SchemaContent;
 import io.millrace.coordinator.schema.SchemaEventCodec;
 import io.millrace.coordinator.schema.SubjectName;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.JsonComplaint;
+import io.millrace.http.JsonSyntaxError;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ final class RegistryRequest {
                 || subject.isContext()
                 || subject.name().equals("__GLOBAL")
                 || subject.name().equals("__EMPTY")) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.INVALID_SUBJECT,
                     "Invalid subject name '" + subject.name()
                             + "'. It must not be empty, contain control characters, or be __GLOBAL or __EMPTY.");
@@ -69,7 +69,7 @@ final class RegistryRequest {
         } catch (NumberFormatException notANumber) {
             // Reported below.
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.INVALID_VERSION,
                 "Invalid version '" + text + "'. It must be a positive integer or latest.");
     }
@@ -79,7 +79,7 @@ final class RegistryRequest {
         try {
             return Integer.parseInt(request.pathParameter("id").strip());
         } catch (NumberFormatException notANumber) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.SCHEMA_NOT_FOUND,
                     "Invalid schema ID '" + request.pathParameter("id") + "'. It must be a number.");
         }
@@ -127,7 +127,7 @@ final class RegistryRequest {
         try {
             return text.isEmpty() ? otherwise : Integer.parseInt(text.strip());
         } catch (NumberFormatException notANumber) {
-            throw new RequestRefused(ProblemCode.BAD_PARAMETER, name + "=" + text + " must be a number.");
+            throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, name + "=" + text + " must be a number.");
         }
     }
 
@@ -138,9 +138,9 @@ final class RegistryRequest {
                     ? Map.of()
                     : JsonTree.read(ByteBuffer.wrap(request.body().getBytes()));
         } catch (IllegalArgumentException malformed) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_JSON,
-                    "The request body must be a JSON object: " + JsonComplaint.of(malformed) + ".");
+                    "The request body must be a JSON object: " + JsonSyntaxError.of(malformed) + ".");
         }
     }
 
@@ -175,8 +175,8 @@ final class RegistryRequest {
         }
     }
 
-    private static RequestRefused invalid(String detail) {
-        return new RequestRefused(ProblemCode.INVALID_SCHEMA, detail);
+    private static RequestRejectedException invalid(String detail) {
+        return new RequestRejectedException(ProblemCode.INVALID_SCHEMA, detail);
     }
 
     private static @Nullable Map<String, @Nullable Object> metadata(Map<String, @Nullable Object> body) {

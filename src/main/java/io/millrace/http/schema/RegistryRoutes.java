@@ -6,7 +6,7 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.BodySchema;
 import io.millrace.http.MediaTypes;
-import io.millrace.http.Needs;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.schema.CompatibilityLevel;
 import java.util.Arrays;
@@ -65,31 +65,46 @@ final class RegistryRoutes {
         this.routes = routes;
     }
 
-    RegistryRoutes get(String path, Needs needs, ApiHandler handler, String... query) {
-        routes.get(path, needs, handler, query).inRegistry();
-        routes.get(IN_CONTEXT + path, needs, handler, query).inRegistry();
+    RegistryRoutes get(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+        routes.get(path, requiredPermissions, handler, query).inRegistry();
+        routes.get(IN_CONTEXT + path, requiredPermissions, handler, query).inRegistry();
         return this;
     }
 
     /** Adds a POST route that is read-only, or that rejects changes itself on a read-only broker. */
-    RegistryRoutes ask(String path, Needs needs, BodySchema body, ApiHandler handler, String... query) {
-        routes.post(path, needs, handler, query).takes(body).inRegistry().asking();
-        routes.post(IN_CONTEXT + path, needs, handler, query)
+    RegistryRoutes ask(
+            String path,
+            RequiredPermissions requiredPermissions,
+            BodySchema body,
+            ApiHandler handler,
+            String... query) {
+        routes.post(path, requiredPermissions, handler, query)
+                .takes(body)
+                .inRegistry()
+                .asking();
+        routes.post(IN_CONTEXT + path, requiredPermissions, handler, query)
                 .takes(body)
                 .inRegistry()
                 .asking();
         return this;
     }
 
-    RegistryRoutes put(String path, Needs needs, BodySchema body, ApiHandler handler, String... query) {
-        routes.put(path, needs, handler, query).takes(body).inRegistry();
-        routes.put(IN_CONTEXT + path, needs, handler, query).takes(body).inRegistry();
+    RegistryRoutes put(
+            String path,
+            RequiredPermissions requiredPermissions,
+            BodySchema body,
+            ApiHandler handler,
+            String... query) {
+        routes.put(path, requiredPermissions, handler, query).takes(body).inRegistry();
+        routes.put(IN_CONTEXT + path, requiredPermissions, handler, query)
+                .takes(body)
+                .inRegistry();
         return this;
     }
 
-    RegistryRoutes delete(String path, Needs needs, ApiHandler handler, String... query) {
-        routes.delete(path, needs, handler, query).inRegistry();
-        routes.delete(IN_CONTEXT + path, needs, handler, query).inRegistry();
+    RegistryRoutes delete(String path, RequiredPermissions requiredPermissions, ApiHandler handler, String... query) {
+        routes.delete(path, requiredPermissions, handler, query).inRegistry();
+        routes.delete(IN_CONTEXT + path, requiredPermissions, handler, query).inRegistry();
         return this;
     }
 }

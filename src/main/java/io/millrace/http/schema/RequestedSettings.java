@@ -2,7 +2,7 @@ package io.millrace.http.schema;
 
 import io.millrace.coordinator.schema.RegistrySettings;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.schema.CompatibilityLevel;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -50,7 +50,7 @@ final class RequestedSettings {
             changes.put(RegistrySettings.COMPATIBILITY, changes.remove(LEVEL_IN_REQUESTS));
         }
         if (changes.isEmpty()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.INVALID_COMPATIBILITY,
                     "The request body contains no configs. Example: {\"compatibility\": \"FULL\"}.");
         }
@@ -92,13 +92,13 @@ final class RequestedSettings {
         return wanted;
     }
 
-    private static RequestRefused refused(String detail) {
-        return new RequestRefused(ProblemCode.NOT_PERMITTED, detail + " No changes were made.");
+    private static RequestRejectedException refused(String detail) {
+        return new RequestRejectedException(ProblemCode.NOT_PERMITTED, detail + " No changes were made.");
     }
 
     private static CompatibilityLevel level(String name) {
         return CompatibilityLevel.named(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.INVALID_COMPATIBILITY,
                         "Unknown compatibility level '" + name + "'. Valid values: "
                                 + Arrays.toString(CompatibilityLevel.values()) + "."));

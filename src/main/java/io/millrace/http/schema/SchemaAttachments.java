@@ -1,7 +1,7 @@
 package io.millrace.http.schema;
 
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +57,8 @@ final class SchemaAttachments {
         throw invalid(place, "an array");
     }
 
-    private static RequestRefused invalid(String place, String shape) {
-        return new RequestRefused(ProblemCode.INVALID_SCHEMA, "The field '" + place + "' must be " + shape + ".");
+    private static RequestRejectedException invalid(String place, String shape) {
+        return new RequestRejectedException(
+                ProblemCode.INVALID_SCHEMA, "The field '" + place + "' must be " + shape + ".");
     }
 }

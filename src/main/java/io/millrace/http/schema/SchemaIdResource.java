@@ -1,7 +1,7 @@
 package io.millrace.http.schema;
 
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
-import static io.millrace.http.Needs.NOTHING;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.NOTHING;
 
 import io.millrace.coordinator.schema.SchemaCatalog;
 import io.millrace.coordinator.schema.SchemaContent;
@@ -10,7 +10,7 @@ import io.millrace.coordinator.schema.SubjectName;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.service.schema.SchemaService;
 import io.vertx.core.Future;
@@ -88,7 +88,7 @@ final class SchemaIdResource {
                     .toList();
             long chars = page.stream().mapToLong(SchemaVersion::sizeChars).sum();
             if (chars > MAX_CHARS) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.REPLY_TOO_LARGE,
                         "The " + page.size() + " schemas total " + chars + " characters, but a response is limited to "
                                 + MAX_CHARS + ". Use limit= and offset= to request fewer at a time.");
@@ -148,7 +148,7 @@ final class SchemaIdResource {
                 ? schemas.current().map(view -> {
                     List<SchemaVersion> found = meant(request, view.catalog(), id);
                     if (found.isEmpty()) {
-                        throw Missing.in(
+                        throw RegistryNotFound.in(
                                 view, ProblemCode.SCHEMA_NOT_FOUND, "The schema with ID " + id + " does not exist.");
                     }
                     return answer.apply(found);
@@ -159,7 +159,7 @@ final class SchemaIdResource {
     private Future<ApiReply> show(ApiRequest request) {
         return withId(request, versions -> versions.get(0))
                 .compose(version -> schemas.content(version)
-                        .compose(content -> SeenReferences.formatted(request, schemas, version, content))
+                        .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
                         .map(content -> {
                             JsonObject json = SchemaJson.content(version, content);
                             if (RegistryRequest.isOn(request, "fetchMaxId")) {
@@ -175,7 +175,7 @@ final class SchemaIdResource {
     private Future<ApiReply> text(ApiRequest request) {
         return withId(request, versions -> versions.get(0))
                 .compose(version -> schemas.content(version)
-                        .compose(content -> SeenReferences.formatted(request, schemas, version, content))
+                        .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
                         .map(content -> SchemaJson.raw(content.text())));
     }
 
@@ -210,12 +210,12 @@ final class SchemaIdResource {
         try {
             guid = UUID.fromString(text);
         } catch (IllegalArgumentException malformed) {
-            throw new RequestRefused(ProblemCode.SCHEMA_NOT_FOUND, "Invalid schema GUID '" + text + "'.");
+            throw new RequestRejectedException(ProblemCode.SCHEMA_NOT_FOUND, "Invalid schema GUID '" + text + "'.");
         }
         return schemas.current().map(view -> {
             List<SchemaVersion> found = seen(request, view.catalog().withGuid(guid));
             if (found.isEmpty()) {
-                throw Missing.in(
+                throw RegistryNotFound.in(
                         view, ProblemCode.SCHEMA_NOT_FOUND, "The schema with GUID " + guid + " does not exist.");
             }
             return found;

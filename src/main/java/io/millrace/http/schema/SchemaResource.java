@@ -1,18 +1,18 @@
 package io.millrace.http.schema;
 
-import static io.millrace.http.Needs.NOTHING;
+import static io.millrace.http.RequiredPermissions.NOTHING;
 
 import io.millrace.common.Clock;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.schema.SchemaType;
 import io.millrace.service.schema.Registrations;
+import io.millrace.service.schema.SchemaRegistryModule;
 import io.millrace.service.schema.SchemaService;
-import io.millrace.service.schema.Schemas;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -37,13 +37,13 @@ public final class SchemaResource {
     public SchemaResource(
             Vertx vertx,
             Clock clock,
-            Schemas schemas,
+            SchemaRegistryModule schemaRegistryModule,
             ForwardedRequests forwarded,
             boolean readOnly,
             String clusterId,
             String version) {
-        this.schemas = schemas.service();
-        this.registrations = schemas.registrations();
+        this.schemas = schemaRegistryModule.service();
+        this.registrations = schemaRegistryModule.registrations();
         this.leader = new RegistryLeader(vertx, clock, this.schemas, forwarded);
         this.changes = new ChangeResource(this.schemas, registrations, leader, readOnly);
         this.clusterId = clusterId;
@@ -74,7 +74,8 @@ public final class SchemaResource {
     private static int registeredId(ApiReply reply) {
         JsonObject said = reply.body().toJsonObject();
         if (reply.status() / 100 != 2) {
-            throw new RequestRefused(ProblemCode.ofRegistry(said.getInteger("error_code")), said.getString("message"));
+            throw new RequestRejectedException(
+                    ProblemCode.ofRegistry(said.getInteger("error_code")), said.getString("message"));
         }
         return said.getInteger("id");
     }

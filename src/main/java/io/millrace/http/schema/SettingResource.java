@@ -1,7 +1,7 @@
 package io.millrace.http.schema;
 
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DESCRIBE_CONFIGS;
@@ -19,8 +19,8 @@ import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Operation;
@@ -75,7 +75,7 @@ final class SettingResource {
         return schemas.current().map(view -> {
             RegistrySettings settings = view.catalog().settings();
             if (!inForce && settings.config(scope).isEmpty()) {
-                throw Missing.in(
+                throw RegistryNotFound.in(
                         view,
                         ProblemCode.NO_COMPATIBILITY,
                         "Subject " + scope
@@ -92,7 +92,7 @@ final class SettingResource {
     private Future<ApiReply> configure(ApiRequest request) {
         Map<String, @Nullable Object> changes = RequestedSettings.of(RegistryRequest.body(request));
         return schemas.submit(new Configure(RegistryRequest.scope(request), changes))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(SettingResource::asRequested);
     }
 
@@ -104,7 +104,7 @@ final class SettingResource {
 
     private Future<ApiReply> forgetConfig(ApiRequest request) {
         return schemas.submit(new ForgetConfig(RegistryRequest.scope(request)))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(before -> SchemaJson.reply(new JsonObject(new LinkedHashMap<>(before))));
     }
 
@@ -114,7 +114,7 @@ final class SettingResource {
         return schemas.current().map(view -> {
             RegistrySettings settings = view.catalog().settings();
             if (!inForce && settings.mode(scope).isEmpty()) {
-                throw Missing.in(
+                throw RegistryNotFound.in(
                         view,
                         ProblemCode.NO_MODE,
                         "Subject " + scope
@@ -131,25 +131,25 @@ final class SettingResource {
     private Future<ApiReply> setMode(ApiRequest request) {
         String name = String.valueOf(RegistryRequest.body(request).get("mode"));
         RegistryMode mode = RegistryMode.named(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.INVALID_MODE,
                         "Unknown mode '" + name + "'. Valid values: " + Arrays.toString(RegistryMode.values()) + "."));
         return schemas.submit(new SetMode(RegistryRequest.scope(request), mode, RegistryRequest.isOn(request, "force")))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(SettingResource::reply);
     }
 
     private Future<ApiReply> forgetMode(ApiRequest request) {
         return schemas.submit(
                         new ForgetMode(RegistryRequest.scope(request), RegistryRequest.isOn(request, "recursive")))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(SettingResource::reply);
     }
 
     /** A context is visible if any of its subjects is. The default context is always visible. */
     private static boolean isSeen(ApiRequest request, SchemaCatalog catalog, SubjectName context) {
         return context.equals(SubjectName.REGISTRY)
-                || request.rights().have(Right.onCluster(Operation.DESCRIBE))
+                || request.rights().have(RoutePermission.onCluster(Operation.DESCRIBE))
                 || catalog.subjects(context, true).stream()
                         .anyMatch(subject -> SubjectAccess.sees(request.rights(), subject));
     }
@@ -166,7 +166,7 @@ final class SettingResource {
 
     private Future<ApiReply> deleteContext(ApiRequest request) {
         return schemas.submit(new DeleteContext(RegistryRequest.context(request).context()))
-                .map(Rulings::valueOf)
+                .map(RegistryProblems::valueOf)
                 .map(known -> ApiReply.noContent());
     }
 }

@@ -1,6 +1,6 @@
 package io.millrace.http.schema;
 
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
 
 import io.millrace.coordinator.schema.SchemaCatalog;
 import io.millrace.coordinator.schema.SchemaVersion;

@@ -1,6 +1,6 @@
 package io.millrace.http.schema;
 
-import static io.millrace.http.Needs.ASKED_BY_RESOURCE;
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.coordinator.schema.SchemaCatalog;
@@ -111,13 +111,13 @@ final class SubjectResource {
     private Future<ApiReply> lookUp(ApiRequest request) {
         SubjectName subject = RegistryRequest.subject(request);
         SchemaContent content =
-                SeenReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
+                VisibleReferences.checked(request, subject, RegistryRequest.content(RegistryRequest.body(request)));
         boolean deleted = RegistryRequest.isOn(request, "deleted");
         return schemas.current().compose(view -> {
             seen(view, subject, deleted);
             return schemas.find(subject, content, RegistryRequest.isOn(request, "normalize"), deleted)
-                    .map(Rulings::valueOf)
-                    .compose(found -> shown(found.orElseThrow(() -> Missing.in(
+                    .map(RegistryProblems::valueOf)
+                    .compose(found -> shown(found.orElseThrow(() -> RegistryNotFound.in(
                             view,
                             ProblemCode.SCHEMA_NOT_FOUND,
                             "The schema is not registered under subject " + subject + "."))));
@@ -144,7 +144,7 @@ final class SubjectResource {
     private static SubjectVersions seen(RegistryView view, SubjectName subject, boolean deleted) {
         SubjectVersions versions = view.catalog().versions(subject);
         if (versions.newest(deleted).isEmpty()) {
-            throw Missing.in(view, ProblemCode.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist.");
+            throw RegistryNotFound.in(view, ProblemCode.SUBJECT_NOT_FOUND, "Subject " + subject + " does not exist.");
         }
         return versions;
     }
@@ -158,7 +158,7 @@ final class SubjectResource {
         return number.map(versions::find)
                 .orElseGet(() -> versions.newest(deleted))
                 .filter(version -> deleted || !version.deleted())
-                .orElseThrow(() -> Missing.in(
+                .orElseThrow(() -> RegistryNotFound.in(
                         view,
                         ProblemCode.VERSION_NOT_FOUND,
                         "Version " + number.orElse(0) + " of subject " + subject + " does not exist."));
@@ -168,7 +168,7 @@ final class SubjectResource {
         return schemas.current()
                 .map(view -> version(view, request))
                 .compose(version -> schemas.content(version)
-                        .compose(content -> SeenReferences.formatted(request, schemas, version, content))
+                        .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
                         .map(content -> SchemaJson.reply(SchemaJson.version(version, content))));
     }
 
@@ -176,7 +176,7 @@ final class SubjectResource {
         return schemas.current()
                 .map(view -> version(view, request))
                 .compose(version -> schemas.content(version)
-                        .compose(content -> SeenReferences.formatted(request, schemas, version, content))
+                        .compose(content -> VisibleReferences.formatted(request, schemas, version, content))
                         .map(content -> SchemaJson.raw(content.text())));
     }
 
@@ -203,7 +203,7 @@ final class SubjectResource {
             return shown(versions.stream()
                     .filter(version -> version.properties().entrySet().containsAll(wanted.entrySet()))
                     .reduce((older, newer) -> newer)
-                    .orElseThrow(() -> Missing.in(
+                    .orElseThrow(() -> RegistryNotFound.in(
                             view,
                             ProblemCode.SCHEMA_NOT_FOUND,
                             "No version of subject " + subject + " matches the specified metadata.")));

@@ -3,8 +3,8 @@ package io.millrace.http.search;
 import io.millrace.common.Clock;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
-import io.millrace.http.cluster.ReadPartition;
-import io.millrace.http.decoding.SchemaNeeded;
+import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.search.output.MatchWriter;
 import io.millrace.record.AbortedProducers;
 import io.millrace.record.CorruptRecordException;
@@ -59,7 +59,7 @@ final class BatchCursor implements CandidateRecord {
     /** The schema that must be fetched before the current record can be examined. */
     private @Nullable SchemaTag needed;
 
-    BatchCursor(int partition, ReadPartition found, long wantedFrom, long wantedTo) {
+    BatchCursor(int partition, InMemoryFetchResult found, long wantedFrom, long wantedTo) {
         this.partition = partition;
         this.bytes = found.batches();
         this.position = bytes.position();
@@ -153,7 +153,7 @@ final class BatchCursor implements CandidateRecord {
             }
             try {
                 look(source, filter, writer);
-            } catch (SchemaNeeded missing) {
+            } catch (SchemaNotLoadedException missing) {
                 needed = missing.tag();
                 waits = true;
                 return;

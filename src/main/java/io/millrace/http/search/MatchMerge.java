@@ -16,34 +16,34 @@ import java.util.PriorityQueue;
 final class MatchMerge {
     static final int MAX_HELD_BYTES = 2 << 20;
 
-    private final List<PartitionWalk> walks;
+    private final List<PartitionScan> walks;
     private final SearchOrder order;
     /** Scans with buffered matches, ordered by their first match. */
-    private final PriorityQueue<PartitionWalk> heads;
+    private final PriorityQueue<PartitionScan> heads;
     /** Unfinished scans without buffered matches, which the merge waits for. */
-    private final PriorityQueue<PartitionWalk> searching;
+    private final PriorityQueue<PartitionScan> searching;
 
     private long heldBytes;
 
-    MatchMerge(List<? extends PartitionWalk> walks, SearchOrder order) {
+    MatchMerge(List<? extends PartitionScan> walks, SearchOrder order) {
         this.walks = List.copyOf(walks);
         this.order = order;
         this.heads = new PriorityQueue<>(
-                Comparator.comparingLong(this::headRank).thenComparingInt(PartitionWalk::partition));
+                Comparator.comparingLong(this::headRank).thenComparingInt(PartitionScan::partition));
         this.searching = new PriorityQueue<>(
-                Comparator.comparingLong(PartitionWalk::frontier).thenComparingInt(PartitionWalk::partition));
+                Comparator.comparingLong(PartitionScan::frontier).thenComparingInt(PartitionScan::partition));
         this.walks.forEach(this::queue);
     }
 
-    List<PartitionWalk> walks() {
+    List<PartitionScan> walks() {
         return walks;
     }
 
-    private long headRank(PartitionWalk walk) {
+    private long headRank(PartitionScan walk) {
         return order.rank(walk.matches.element().timestampMs());
     }
 
-    private void queue(PartitionWalk walk) {
+    private void queue(PartitionScan walk) {
         if (!walk.matches.isEmpty()) {
             heads.add(walk);
         } else if (!walk.done()) {
@@ -52,7 +52,7 @@ final class MatchMerge {
     }
 
     /** Applies a change to a scan by removing it from its queue and reinserting it afterward. */
-    void update(PartitionWalk walk, Runnable change) {
+    void update(PartitionScan walk, Runnable change) {
         heads.remove(walk);
         searching.remove(walk);
         long before = held(walk);
@@ -61,7 +61,7 @@ final class MatchMerge {
         queue(walk);
     }
 
-    private static long held(PartitionWalk walk) {
+    private static long held(PartitionScan walk) {
         long bytes = 0;
         for (Match match : walk.matches) {
             bytes += match.heldBytes();
@@ -71,11 +71,11 @@ final class MatchMerge {
 
     /** Removes and returns the next match, if it need not wait for other scans. */
     Optional<Match> next() {
-        PartitionWalk first = heads.peek();
+        PartitionScan first = heads.peek();
         if (first == null) {
             return Optional.empty();
         }
-        PartitionWalk slowest = searching.peek();
+        PartitionScan slowest = searching.peek();
         if (slowest != null && slowest.frontier() < headRank(first) && heldBytes <= MAX_HELD_BYTES) {
             return Optional.empty();
         }
@@ -87,8 +87,8 @@ final class MatchMerge {
     }
 
     /** Returns the scans to read next, the furthest behind first. Empty if all are finished or have matches. */
-    List<PartitionWalk> toRead(int most) {
-        List<PartitionWalk> wanted = new ArrayList<>();
+    List<PartitionScan> toRead(int most) {
+        List<PartitionScan> wanted = new ArrayList<>();
         while (wanted.size() < most && !searching.isEmpty()) {
             wanted.add(searching.remove());
         }

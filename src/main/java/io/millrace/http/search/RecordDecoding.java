@@ -3,7 +3,7 @@ package io.millrace.http.search;
 import io.millrace.filter.CandidateRecord;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.decoding.DecodedRecord;
-import io.millrace.http.decoding.PayloadDecoding;
+import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.search.output.MatchWriter;
 import io.millrace.record.RecordBatch;
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  * which alternates between a worker and an event loop.
  */
 final class RecordDecoding {
-    private final PayloadDecoding payloads;
+    private final PayloadDecoder payloads;
     private final RecordMask mask;
     private @Nullable CandidateRecord last;
 
-    RecordDecoding(PayloadDecoding payloads, RecordMask mask) {
+    RecordDecoding(PayloadDecoder payloads, RecordMask mask) {
         this.mask = mask;
         this.payloads = payloads;
     }
 
-    PayloadDecoding payloads() {
+    PayloadDecoder payloads() {
         return payloads;
     }
 

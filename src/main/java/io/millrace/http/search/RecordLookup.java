@@ -1,6 +1,6 @@
 package io.millrace.http.search;
 
-import static io.millrace.http.Needs.toLookAtTopic;
+import static io.millrace.http.RequiredPermissions.toLookAtTopic;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
@@ -11,13 +11,13 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.SubjectAccess;
-import io.millrace.http.cluster.ReadPartition;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.PayloadDecoding;
-import io.millrace.http.decoding.SchemaNeeded;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.decoding.TopicSchemas;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.search.output.MatchWriter;
@@ -67,12 +67,12 @@ public final class RecordLookup {
         TopicRegistration topic = cluster.image()
                 .seenBy(request.rights().access())
                 .topic(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
         int partition = request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND);
         if (partition < 0 || partition >= topic.partitions().size()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.PARTITION_NOT_FOUND,
                     "The partition does not exist. Topic '" + name + "' has partitions 0 to "
                             + (topic.partitions().size() - 1) + ".");
@@ -89,21 +89,21 @@ public final class RecordLookup {
         Future<Optional<RecordDecoding>> decoding = decodes
                 ? TopicSchemas.of(seen, topic.overrides())
                         .map(ofTopic -> Optional.of(
-                                new RecordDecoding(new PayloadDecoding(seen, JsonForm.PLAIN, ofTopic), mask)))
+                                new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic), mask)))
                 : Future.succeededFuture(Optional.empty());
         return decoding.compose(known -> find(read)
                 .compose(found -> write(name + "-" + partition, new Wanted(partition, offset, found, view), known)));
     }
 
     /** Reads the record's batch, possibly from remote storage. */
-    private Future<ReadPartition> find(PartitionRead read) {
+    private Future<InMemoryFetchResult> find(PartitionRead read) {
         return read(read).compose(found -> {
             if (found.batches().hasRemaining() || read.offset() >= found.highWatermark()) {
                 return Future.succeededFuture(found);
             }
             return reads.await(command(read, STORE_PATIENCE_MS)).compose(bytes -> {
                 if (bytes == 0) {
-                    throw new RequestRefused(
+                    throw new RequestRejectedException(
                             ProblemCode.TIMED_OUT,
                             "Timed out reading the record at offset " + read.offset() + " of " + read.topic() + "-"
                                     + read.partition() + " from remote storage. Retry later.");
@@ -113,7 +113,7 @@ public final class RecordLookup {
         });
     }
 
-    private Future<ReadPartition> read(PartitionRead read) {
+    private Future<InMemoryFetchResult> read(PartitionRead read) {
         return reads.read(command(read, 0)).map(outcomes -> Problems.valueOf(outcomes.get(0)));
     }
 
@@ -122,12 +122,12 @@ public final class RecordLookup {
     }
 
     /** The requested record within the fetched data. */
-    private record Wanted(int partition, long offset, ReadPartition found, RecordView view) {}
+    private record Wanted(int partition, long offset, InMemoryFetchResult found, RecordView view) {}
 
     /** Writes the record, first fetching its schemas if necessary. */
     private Future<ApiReply> write(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
         return workers.executeBlocking(() -> written(where, wanted, decoding), false)
-                .recover(failure -> failure instanceof SchemaNeeded needed && decoding.isPresent()
+                .recover(failure -> failure instanceof SchemaNotLoadedException needed && decoding.isPresent()
                         ? decoding.get().payloads().fetch(needed.tag()).compose(known -> write(where, wanted, decoding))
                         : Future.failedFuture(failure));
     }
@@ -142,7 +142,7 @@ public final class RecordLookup {
         } catch (NumberFormatException notANumber) {
             // Reported below.
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER, "The offset '" + text + "' must be a non-negative integer.");
     }
 
@@ -159,11 +159,11 @@ public final class RecordLookup {
             do {
                 step = cursor.scan(filter, writer, clock, MAX_REPLY_BYTES);
                 cursor.needed().ifPresent(schema -> {
-                    throw new SchemaNeeded(schema);
+                    throw new SchemaNotLoadedException(schema);
                 });
             } while (!step.ended() && step.matches().isEmpty());
             if (step.matches().isEmpty()) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.OFFSET_OUT_OF_RANGE,
                         step.unreadable()
                                 .orElse(
@@ -172,7 +172,7 @@ public final class RecordLookup {
             }
             byte[] json = step.matches().get(0).json();
             if (json.length > MAX_REPLY_BYTES) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.REPLY_TOO_LARGE,
                         "The record is " + json.length + " bytes as JSON, which exceeds the limit of " + MAX_REPLY_BYTES
                                 + ". Read it with a Kafka client.");

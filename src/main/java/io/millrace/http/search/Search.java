@@ -4,14 +4,14 @@ import io.millrace.common.Clock;
 import io.millrace.filter.RecordFilter;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.PayloadDecoding;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.search.SearchReadBuffer.Turn;
 import io.millrace.http.search.SearchReads.Found;
 import io.millrace.http.search.SearchReads.Gap;
 import io.millrace.http.search.SearchReads.Moved;
-import io.millrace.http.search.SearchTurns.Turn;
 import io.millrace.http.search.output.MatchWriter;
 import io.millrace.schema.SchemaTag;
 import io.vertx.core.Vertx;
@@ -55,12 +55,12 @@ final class Search {
     private final SearchRequest request;
     private final RecordFilter filter;
     private final MatchWriter writer;
-    private final PayloadDecoding decoding;
+    private final PayloadDecoder decoding;
     private final SearchSink sink;
     private final MatchMerge merge;
     private final SearchProgress progress;
-    private final Map<Integer, PartitionWalk> walks = new LinkedHashMap<>();
-    private final SearchTurns turns = new SearchTurns();
+    private final Map<Integer, PartitionScan> walks = new LinkedHashMap<>();
+    private final SearchReadBuffer turns = new SearchReadBuffer();
     private final SearchReads reads;
     private final long startNanos;
     private long answered;
@@ -83,7 +83,7 @@ final class Search {
             List<SearchPlan> plans,
             RecordFilter filter,
             MatchWriter writer,
-            PayloadDecoding decoding,
+            PayloadDecoder decoding,
             SearchSink sink) {
         this.tools = tools;
         this.request = request;
@@ -137,7 +137,7 @@ final class Search {
             return;
         }
         turns.keepAtMost(SearchReads.READ_BYTES);
-        List<PartitionWalk> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE);
+        List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE);
         if (!wanted.isEmpty()) {
             read(wanted, 0);
         } else if (request.follow()) {
@@ -237,7 +237,7 @@ final class Search {
         }
     }
 
-    private void read(List<PartitionWalk> wanted, int waitMs) {
+    private void read(List<PartitionScan> wanted, int waitMs) {
         busy = true;
         reads.read(wanted, waitMs).onComplete(read -> {
             busy = false;
@@ -245,7 +245,7 @@ final class Search {
                 goOn();
             } else if (read.succeeded()) {
                 take(read.result(), waitMs);
-            } else if (read.cause() instanceof RequestRefused refused) {
+            } else if (read.cause() instanceof RequestRejectedException refused) {
                 retryLater(Optional.of(refused.problem()));
             } else {
                 failUnexpectedly(read.cause());

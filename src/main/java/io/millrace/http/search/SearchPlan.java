@@ -1,8 +1,8 @@
 package io.millrace.http.search;
 
 import io.millrace.http.Problems;
+import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.cluster.TopicPlace;
 import io.millrace.service.data.PartitionRef;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.List;
 record SearchPlan(int partition, long begin, long end) {
     private static final int PARTITIONS_AT_ONCE = 200;
 
-    /** Queries the leaders for the ranges. Fails with {@code RequestRefused} if any lookup fails. */
+    /** Queries the leaders for the ranges. Fails with {@code RequestRejectedException} if any lookup fails. */
     static Future<List<SearchPlan>> of(SearchRequest request, RoutedOffsets offsets) {
         return ask(request, offsets, 0, new ArrayList<>());
     }
@@ -43,13 +43,13 @@ record SearchPlan(int partition, long begin, long end) {
     }
 
     private static Future<SearchPlan> of(SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
-        Future<Long> first = find(new TopicPlace.Earliest(), request, partition, offsets);
-        Future<Long> last = find(new TopicPlace.Latest(), request, partition, offsets);
-        Future<Long> from = request.from() instanceof TopicPlace.Earliest
+        Future<Long> first = find(new OffsetSelector.Earliest(), request, partition, offsets);
+        Future<Long> last = find(new OffsetSelector.Latest(), request, partition, offsets);
+        Future<Long> from = request.from() instanceof OffsetSelector.Earliest
                 ? first
                 : find(request.from(), request, partition, offsets);
         Future<Long> to =
-                request.to() instanceof TopicPlace.Latest ? last : find(request.to(), request, partition, offsets);
+                request.to() instanceof OffsetSelector.Latest ? last : find(request.to(), request, partition, offsets);
         return Future.all(first, last, from, to).map(all -> {
             long end = Math.min(to.result(), last.result());
             long begin = Math.min(Math.max(from.result(), first.result()), Math.max(end, first.result()));
@@ -58,7 +58,7 @@ record SearchPlan(int partition, long begin, long end) {
     }
 
     private static Future<Long> find(
-            TopicPlace place, SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
+            OffsetSelector place, SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
         return place.find(offsets, partition, request.isolation()).map(Problems::valueOf);
     }
 
@@ -74,9 +74,9 @@ record SearchPlan(int partition, long begin, long end) {
                 : new SearchPlan(plan.partition(), plan.begin(), Math.max(plan.begin(), Math.min(behind, plan.end())));
     }
 
-    PartitionWalk walk(SearchRequest request, long wantedMatches) {
+    PartitionScan walk(SearchRequest request, long wantedMatches) {
         return request.order() == SearchOrder.OLDEST
-                ? new ForwardWalk(partition, begin, end, !request.follow())
-                : new BackwardWalk(partition, begin, end, wantedMatches);
+                ? new ForwardScan(partition, begin, end, !request.follow())
+                : new BackwardScan(partition, begin, end, wantedMatches);
     }
 }

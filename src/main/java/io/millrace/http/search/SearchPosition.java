@@ -1,7 +1,7 @@
 package io.millrace.http.search;
 
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -30,7 +30,7 @@ record SearchPosition(SearchOrder order, long matches, Map<Integer, Long> offset
         } catch (NumberFormatException | StringIndexOutOfBoundsException notOurs) {
             // Reported below.
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not a valid search event ID.");
     }
 

@@ -54,7 +54,7 @@ final class SearchProgress {
     }
 
     /** Returns the counters, and the partitions that have advanced since the last report. */
-    JsonObject toJson(List<PartitionWalk> walks, long matches, long elapsedMs) {
+    JsonObject toJson(List<PartitionScan> walks, long matches, long elapsedMs) {
         JsonArray moved = new JsonArray();
         for (int index = 0; index < walks.size(); index++) {
             SearchPlan plan = plans.get(index);

@@ -1,14 +1,14 @@
 package io.millrace.http.search;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.cluster.ReadPartition;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.search.SearchTurns.Turn;
+import io.millrace.http.search.SearchReadBuffer.Turn;
 import io.millrace.service.data.FetchCommand;
 import io.millrace.service.data.FetchCommand.PartitionRead;
 import io.millrace.service.data.OffsetService.OffsetQuery;
@@ -44,10 +44,10 @@ final class SearchReads {
     record Found(List<Turn> turns, List<Moved> moved, List<Gap> gaps, Optional<Problem> problem) {}
 
     /** A scan whose next records were deleted, by retention or on request. */
-    record Moved(PartitionWalk walk, long logStartOffset) {}
+    record Moved(PartitionScan walk, long logStartOffset) {}
 
     /** A scan whose next records are in remote storage and cannot be read. */
-    record Gap(PartitionWalk walk, long nextReadable, String sentence) {}
+    record Gap(PartitionScan walk, long nextReadable, String sentence) {}
 
     SearchReads(SearchRequest request, RoutedReads reads, RoutedOffsets offsets, int partitions) {
         this.request = request;
@@ -62,7 +62,7 @@ final class SearchReads {
         return partitionBytes;
     }
 
-    Future<Found> read(List<PartitionWalk> walks, int waitMs) {
+    Future<Found> read(List<PartitionScan> walks, int waitMs) {
         List<PartitionRead> partitions = walks.stream()
                 .map(walk -> new PartitionRead(
                         request.topic().id(),
@@ -79,21 +79,21 @@ final class SearchReads {
                 .compose(outcomes -> found(walks, outcomes));
     }
 
-    private Future<Found> found(List<PartitionWalk> walks, List<Outcome<ReadPartition>> outcomes) {
+    private Future<Found> found(List<PartitionScan> walks, List<Outcome<InMemoryFetchResult>> outcomes) {
         List<Turn> turns = new ArrayList<>();
         List<Future<Moved>> moving = new ArrayList<>();
         List<Future<Gap>> passing = new ArrayList<>();
         Optional<Problem> problem = Optional.empty();
         for (int index = 0; index < walks.size(); index++) {
-            PartitionWalk walk = walks.get(index);
-            if (outcomes.get(index) instanceof Outcome.Done<ReadPartition> done) {
+            PartitionScan walk = walks.get(index);
+            if (outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done) {
                 turn(walk, done.value()).ifPresent(turns::add);
                 continue;
             }
-            Refusal refusal = ((Outcome.Refused<ReadPartition>) outcomes.get(index)).refusal();
-            Problem why = Problems.of(refusal);
-            if (refusal.reason() == Refusal.Reason.RECORDS_UNREADABLE) {
-                passing.add(gap(walk, refusal.message()));
+            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcomes.get(index)).refusal();
+            Problem why = Problems.of(operationError);
+            if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE) {
+                passing.add(gap(walk, operationError.message()));
                 problem = Optional.of(why);
             } else if (why.code() == ProblemCode.OFFSET_OUT_OF_RANGE) {
                 moving.add(moved(walk));
@@ -115,14 +115,14 @@ final class SearchReads {
     }
 
     /** If the leader does not report where the gap ends, the gap is empty and the scan cannot skip it. */
-    private Future<Gap> gap(PartitionWalk walk, String sentence) {
+    private Future<Gap> gap(PartitionScan walk, String sentence) {
         return offsets.find(partition(walk), new OffsetQuery.EarliestReadable(walk.next()))
                 .map(Problems::valueOf)
                 .otherwise(walk.next())
                 .map(next -> new Gap(walk, next, sentence + " The search skipped these records."));
     }
 
-    private static Optional<Turn> turn(PartitionWalk walk, ReadPartition found) {
+    private static Optional<Turn> turn(PartitionScan walk, InMemoryFetchResult found) {
         int sizeBytes = found.batches().remaining();
         if (sizeBytes < Long.BYTES) {
             return Optional.empty();
@@ -132,12 +132,12 @@ final class SearchReads {
         return Optional.of(new Turn(walk, cursor, sizeBytes));
     }
 
-    private Future<Moved> moved(PartitionWalk walk) {
+    private Future<Moved> moved(PartitionScan walk) {
         return offsets.find(partition(walk), new OffsetQuery.Earliest())
                 .map(earliest -> new Moved(walk, Problems.valueOf(earliest)));
     }
 
-    private PartitionRef partition(PartitionWalk walk) {
+    private PartitionRef partition(PartitionScan walk) {
         return new PartitionRef(request.topic().id(), request.topic().name(), walk.partition(), -1);
     }
 }

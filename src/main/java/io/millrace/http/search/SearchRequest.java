@@ -6,8 +6,8 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.filter.TextFilter;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.cluster.TopicPlace;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.search.output.FieldPath;
 import io.millrace.service.data.FetchIsolation;
 import io.vertx.core.MultiMap;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param leftOut partitions skipped because they have no leader; exports and explicitly named partitions are never
  *     partial
- * @param to the end of the search; {@link TopicPlace.Latest} means the end offset when the search starts
+ * @param to the end of the search; {@link OffsetSelector.Latest} means the end offset when the search starts
  * @param limit the maximum number of matches
  * @param expression a CEL filter, or empty for none
  * @param fields the fields to extract for each match
@@ -34,8 +34,8 @@ record SearchRequest(
         List<Integer> partitions,
         List<Integer> leftOut,
         SearchOrder order,
-        TopicPlace from,
-        TopicPlace to,
+        OffsetSelector from,
+        OffsetSelector to,
         long limit,
         boolean follow,
         FetchIsolation isolation,
@@ -89,23 +89,24 @@ record SearchRequest(
         boolean export = parameters.isOn("export");
         String format = query.contains("format") ? query.get("format") : "ndjson";
         if (!format.equals("ndjson") && !format.equals("csv")) {
-            throw new RequestRefused(ProblemCode.BAD_PARAMETER, "format=" + format + " must be ndjson or csv.");
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "format=" + format + " must be ndjson or csv.");
         }
         SearchOrder order = order(query, follow ? SearchOrder.OLDEST : SearchOrder.NEWEST, export);
         if (follow && (order == SearchOrder.NEWEST || export || query.contains("to"))) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "follow=true requires order=oldest and cannot be combined with export or to.");
         }
-        TopicPlace from = query.contains("from")
-                ? TopicPlace.read("from", query.get("from"))
-                : follow ? new TopicPlace.Latest() : new TopicPlace.Earliest();
-        if (order == SearchOrder.NEWEST && from instanceof TopicPlace.Latest) {
-            from = new TopicPlace.Earliest(); // A newest-first search from the end can only end at the beginning.
+        OffsetSelector from = query.contains("from")
+                ? OffsetSelector.read("from", query.get("from"))
+                : follow ? new OffsetSelector.Latest() : new OffsetSelector.Earliest();
+        if (order == SearchOrder.NEWEST && from instanceof OffsetSelector.Latest) {
+            from = new OffsetSelector.Earliest(); // A newest-first search from the end can only end at the beginning.
         }
         Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::read);
         if (resumed.isPresent() && resumed.get().order() != order) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER, "Last-Event-ID belongs to a search in the opposite order.");
         }
         List<Integer> chosen = partitions(query.get("partitions"), topic);
@@ -119,7 +120,7 @@ record SearchRequest(
                 leftOut,
                 order,
                 from,
-                query.contains("to") ? TopicPlace.read("to", query.get("to")) : new TopicPlace.Latest(),
+                query.contains("to") ? OffsetSelector.read("to", query.get("to")) : new OffsetSelector.Latest(),
                 number(query, "limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
                 follow,
                 isolation(query.get("isolation")),
@@ -146,7 +147,7 @@ record SearchRequest(
                 return order;
             }
         }
-        throw new RequestRefused(ProblemCode.BAD_PARAMETER, "order=" + text + " must be oldest or newest.");
+        throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, "order=" + text + " must be oldest or newest.");
     }
 
     /** Parses a numeric form field. An empty value counts as missing, and surrounding whitespace is ignored. */
@@ -190,7 +191,7 @@ record SearchRequest(
         if (text.equals("read_committed")) {
             return FetchIsolation.LAST_STABLE_OFFSET;
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER, "isolation=" + text + " must be read_uncommitted or read_committed.");
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.http.search;
 
-import static io.millrace.http.Needs.onTopic;
-import static io.millrace.http.Needs.toLookAtTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
+import static io.millrace.http.RequiredPermissions.toLookAtTopic;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.ClusterView;
@@ -11,18 +11,18 @@ import io.millrace.filter.FilterCompilation;
 import io.millrace.filter.RecordFilter;
 import io.millrace.filter.cel.CelFilters;
 import io.millrace.http.ApiReply;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.PayloadDecoding;
+import io.millrace.http.decoding.PayloadDecoder;
 import io.millrace.http.decoding.TopicSchemas;
 import io.millrace.http.masking.RecordMask;
 import io.millrace.http.records.RecordProducer;
@@ -103,18 +103,18 @@ public final class SearchResource {
                 .stream(HttpMethod.POST, "/topics/{topic}/send", onTopic(READ), this::send, SendRequest.PARAMETERS);
     }
 
-    private TopicRegistration topic(String name, Rights rights) {
+    private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
         return cluster.image()
-                .seenBy(rights.access())
+                .seenBy(callerPermissions.access())
                 .topic(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }
 
-    private TopicRegistration writable(String name, Rights rights) {
-        TopicRegistration topic = topic(name, rights);
-        rights.require(Right.onTopic(Operation.WRITE, topic.name()));
+    private TopicRegistration writable(String name, CallerPermissions callerPermissions) {
+        TopicRegistration topic = topic(name, callerPermissions);
+        callerPermissions.require(RoutePermission.onTopic(Operation.WRITE, topic.name()));
         return topic;
     }
 
@@ -158,13 +158,13 @@ public final class SearchResource {
         String name = request.topic().name();
         if (request.export() == SearchRequest.Export.CSV) {
             CsvLine table = new CsvLine(request.fields());
-            return new Output(table, FileAnswer.ofTable(response, name, table.head()), true);
+            return new Output(table, ExportSearchSink.ofTable(response, name, table.head()), true);
         }
         return request.isFile()
-                ? new Output(new ExportLine(), FileAnswer.ofLines(response, name), true)
+                ? new Output(new ExportLine(), ExportSearchSink.ofLines(response, name), true)
                 : new Output(
                         RecordView.cutAt(request.maxPayloadBytes()).of(name).telling(request.fields()),
-                        new EventAnswer(response),
+                        new SseSearchSink(response),
                         true);
     }
 
@@ -172,9 +172,11 @@ public final class SearchResource {
      * Copies a search's matches, or explicitly selected records, to another topic byte for byte, and reports progress.
      */
     private void send(RoutingContext context) {
-        Rights rights = StreamRoute.rights(context);
+        CallerPermissions callerPermissions = StreamRoute.rights(context);
         SendRequest request = SendRequest.of(
-                context.queryParams(), topic(context.pathParam("topic"), rights), name -> writable(name, rights));
+                context.queryParams(),
+                topic(context.pathParam("topic"), callerPermissions),
+                name -> writable(name, callerPermissions));
         HttpServerResponse response = context.response();
         open(
                 request.search(),
@@ -212,7 +214,7 @@ public final class SearchResource {
                         request,
                         filter.result(),
                         plans.result(),
-                        new RecordDecoding(new PayloadDecoding(seen, JsonForm.PLAIN, ofTopic.result()), mask),
+                        new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic.result()), mask),
                         decodes,
                         context,
                         output,
@@ -230,7 +232,7 @@ public final class SearchResource {
         if (!request.expression().isEmpty()) {
             FilterCompilation compilation = CelFilters.compile(request.expression());
             if (compilation instanceof FilterCompilation.Faulty faulty) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.BAD_FILTER,
                         "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
                                 + faulty.message());
@@ -276,10 +278,10 @@ public final class SearchResource {
         if (response.closed() || response.ended()) {
             return;
         }
-        if (!(failure instanceof RequestRefused)) {
+        if (!(failure instanceof RequestRejectedException)) {
             log.error("{}: failed to start a search", request.topic().name(), failure);
         }
-        Problem problem = failure instanceof RequestRefused refused
+        Problem problem = failure instanceof RequestRejectedException refused
                 ? refused.problem()
                 : new Problem(
                         ProblemCode.INTERNAL,
@@ -294,14 +296,14 @@ public final class SearchResource {
     private Place takePlace() {
         if (searches.incrementAndGet() > maxSearches) {
             searches.decrementAndGet();
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.THROTTLED,
                     "This broker has reached its limit of " + maxSearches
                             + " concurrent searches (http.searches.max). Stop a search, or use another broker.");
         }
         try {
             memory.requireTaken(Search.RESERVED_BYTES);
-        } catch (RequestRefused noRoom) {
+        } catch (RequestRejectedException noRoom) {
             searches.decrementAndGet();
             throw noRoom;
         }

@@ -3,7 +3,7 @@ package io.millrace.http.search;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.QueryParameters;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.vertx.core.MultiMap;
 import java.util.function.Function;
 
@@ -13,7 +13,7 @@ import java.util.function.Function;
  * @param search the search that finds the records
  * @param chosen the explicitly selected records; empty to copy all matches
  */
-record SendRequest(SearchRequest search, ChosenRecords chosen, SendSink.Wish wish) {
+record SendRequest(SearchRequest search, RecordSelection chosen, SendSink.Wish wish) {
     static final String[] PARAMETERS = {
         "target",
         "records",
@@ -40,12 +40,12 @@ record SendRequest(SearchRequest search, ChosenRecords chosen, SendSink.Wish wis
         QueryParameters parameters = new QueryParameters(query::get);
         String target = query.get("target");
         if (target == null || target.isBlank()) {
-            throw new RequestRefused(ProblemCode.BAD_PARAMETER, "target must specify the destination topic.");
+            throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, "target must specify the destination topic.");
         }
         if (!query.contains("order")) {
             query.set("order", "oldest"); // Preserves the original order.
         }
-        ChosenRecords chosen = ChosenRecords.read(query.contains("records") ? query.get("records") : "", source);
+        RecordSelection chosen = RecordSelection.read(query.contains("records") ? query.get("records") : "", source);
         SendSink.Wish wish = new SendSink.Wish(
                 topics.apply(target.strip()),
                 parameters.number("rate", 0, 0, MAX_RATE),

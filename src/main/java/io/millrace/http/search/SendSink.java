@@ -40,7 +40,7 @@ final class SendSink implements SearchSink {
     private final Clock clock;
     private final RecordProducer producer;
     private final Wish wish;
-    private final EventAnswer answer;
+    private final SseSearchSink answer;
     private final long startNanos;
     private List<Waiting> waiting = new ArrayList<>();
     private long waitingBytes;
@@ -56,7 +56,7 @@ final class SendSink implements SearchSink {
         this.clock = clock;
         this.producer = producer;
         this.wish = wish;
-        this.answer = new EventAnswer(response);
+        this.answer = new SseSearchSink(response);
         this.startNanos = clock.nowNanos();
     }
 

@@ -11,11 +11,11 @@ import java.util.Map;
 /** Reports a search's statistics along with its progress. Owned by the connection's event loop. */
 final class TallySink implements SearchSink {
     private final RecordTally tally;
-    private final EventAnswer answer;
+    private final SseSearchSink answer;
 
     TallySink(RecordTally tally, HttpServerResponse response) {
         this.tally = tally;
-        this.answer = new EventAnswer(response);
+        this.answer = new SseSearchSink(response);
     }
 
     private static JsonObject json(Sizes.Summary sizes) {

@@ -3,12 +3,12 @@ package io.millrace.http.server;
 import io.millrace.audit.AuditedCaller;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Dialect;
 import io.millrace.http.Endpoint;
+import io.millrace.http.ErrorFormat;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
@@ -89,13 +89,15 @@ final class ApiDispatch {
     private void stream(RoutingContext context, StreamRoute route) {
         try {
             if (!route.isPage()) {
-                RequestReading.checkQuery(context.queryParams(), route.query());
+                ApiRequestParser.checkQuery(context.queryParams(), route.query());
             }
             boolean changes = !route.isPage() && !READING.contains(route.method());
             boolean joins = !route.isPage() && context.queryParams().contains("group");
             Optional<Problem> refusal = changes
                     ? admission.complaint(context, true)
-                    : joins ? admission.complaintOfMove(context) : SiteGuard.complaintOfWebSocket(context.request());
+                    : joins
+                            ? admission.complaintOfMove(context)
+                            : CrossSiteGuard.complaintOfWebSocket(context.request());
             if (refusal.isEmpty() && !route.isPage()) {
                 refusal = admission
                         .forbidden(context, route)
@@ -104,7 +106,7 @@ final class ApiDispatch {
             }
             if (refusal.isPresent()) {
                 noteRefusal(context, route, refusal.get());
-                Replies.refuseEarly(context, refusal.get(), Dialect.PROBLEM);
+                Replies.refuseEarly(context, refusal.get(), ErrorFormat.PROBLEM);
                 return;
             }
             if (!route.isPage()) {
@@ -117,28 +119,28 @@ final class ApiDispatch {
                         who(context),
                         route,
                         context.pathParams(),
-                        RequestReading.query(context.queryParams()),
+                        ApiRequestParser.query(context.queryParams()),
                         StreamRoute.rights(context).granted());
             }
-        } catch (RequestRefused refused) {
+        } catch (RequestRejectedException refused) {
             noteRefusal(context, route, refused.problem());
-            Replies.refuseEarly(context, refused.problem(), Dialect.PROBLEM);
+            Replies.refuseEarly(context, refused.problem(), ErrorFormat.PROBLEM);
         }
     }
 
     /** Handles a stream that failed asynchronously before it started. */
     private static void failed(RoutingContext context) {
-        ApiReply reply = replyTo(context.failure(), context.request(), Dialect.PROBLEM);
-        Replies.write(LastAnswer.of(context.response()), reply);
+        ApiReply reply = replyTo(context.failure(), context.request(), ErrorFormat.PROBLEM);
+        Replies.write(ClosingResponse.of(context.response()), reply);
     }
 
     /** Ends a stream when its session or permission is no longer valid. */
     private void watch(RoutingContext context, StreamRoute route) {
-        BooleanSupplier stands = context.get(HttpLogin.STANDS);
+        BooleanSupplier stands = context.get(HttpAuthenticator.STANDS);
         if (!access.isOn() && stands == null) {
             return;
         }
-        StreamWatch.begin(
+        StreamAccessMonitor.begin(
                 vertx,
                 context,
                 () -> stands == null || stands.getAsBoolean()
@@ -152,36 +154,40 @@ final class ApiDispatch {
 
     private void answer(RoutingContext context, Route route) {
         HttpServerRequest request = context.request();
-        Dialect dialect = route.dialect(request.getHeader("Accept"));
+        ErrorFormat errorFormat = route.dialect(request.getHeader("Accept"));
         Optional<Problem> refusal = route.changes()
                 ? admission.complaint(context, !route.asks())
                 : route.moves() ? admission.complaintOfMove(context) : Optional.empty();
         refusal = refusal.or(() -> admission.forbidden(context, route))
-                .or(() -> audit.obstacle(route, context.pathParams(), RequestReading.query(context.queryParams())))
+                .or(() -> audit.obstacle(route, context.pathParams(), ApiRequestParser.query(context.queryParams())))
                 .or(() -> admission.beyondQuota(context, route.path(), charge -> charge.countAtTheEnd(request)));
         if (refusal.isPresent()) {
             noteRefusal(context, route, refusal.get());
-            Replies.refuseEarly(context, refusal.get(), dialect);
+            Replies.refuseEarly(context, refusal.get(), errorFormat);
             return;
         }
-        BodyReading reading = new BodyReading(vertx, request, memory, maxBodyBytes);
-        Delivery delivery = new Delivery(context.response());
+        RequestBodyReader reading = new RequestBodyReader(vertx, request, memory, maxBodyBytes);
+        ResponseDeliveryTracker responseDeliveryTracker = new ResponseDeliveryTracker(context.response());
         reading.read()
-                .compose(body -> call(context, route, dialect, body, delivery))
-                .otherwise(failure -> replyTo(failure, request, dialect))
-                .onSuccess(reply -> write(context.response(), route, dialect, reply)
-                        .onComplete(sent -> delivery.end(sent.succeeded() && sent.result() < REFUSED)))
+                .compose(body -> call(context, route, errorFormat, body, responseDeliveryTracker))
+                .otherwise(failure -> replyTo(failure, request, errorFormat))
+                .onSuccess(reply -> write(context.response(), route, errorFormat, reply)
+                        .onComplete(sent -> responseDeliveryTracker.end(sent.succeeded() && sent.result() < REFUSED)))
                 .onComplete(done -> reading.release());
     }
 
     private Future<ApiReply> call(
-            RoutingContext context, Route route, Dialect dialect, Buffer body, Delivery delivery) {
+            RoutingContext context,
+            Route route,
+            ErrorFormat errorFormat,
+            Buffer body,
+            ResponseDeliveryTracker responseDeliveryTracker) {
         if (!route.ignoresUnknownParameters()) {
-            RequestReading.checkQuery(context.queryParams(), route.query());
+            ApiRequestParser.checkQuery(context.queryParams(), route.query());
         }
-        ApiRequest read = delivery.begin(
-                route, RequestReading.read(context, dialect, body, access.of(HttpAdmission.caller(context))));
-        if (dialect == Dialect.STRIMZI) {
+        ApiRequest read = responseDeliveryTracker.begin(
+                route, ApiRequestParser.read(context, errorFormat, body, access.of(HttpAdmission.caller(context))));
+        if (errorFormat == ErrorFormat.STRIMZI) {
             StrimziValidation.check(route, read);
         }
         return audit.watch(
@@ -193,23 +199,23 @@ final class ApiDispatch {
 
     private void noteRefusal(RoutingContext context, Endpoint endpoint, Problem problem) {
         audit.refused(
-                who(context), endpoint, context.pathParams(), RequestReading.query(context.queryParams()), problem);
+                who(context), endpoint, context.pathParams(), ApiRequestParser.query(context.queryParams()), problem);
     }
 
     private static AuditedCaller who(RoutingContext context) {
         return HttpAudit.who(context.request(), HttpAdmission.caller(context));
     }
 
-    private static ApiReply replyTo(Throwable failure, HttpServerRequest request, Dialect dialect) {
-        if (failure instanceof RequestRefused refused) {
-            return refused.problem().toReply(dialect);
+    private static ApiReply replyTo(Throwable failure, HttpServerRequest request, ErrorFormat errorFormat) {
+        if (failure instanceof RequestRejectedException refused) {
+            return refused.problem().toReply(errorFormat);
         }
         log.error("{} {} failed", request.method(), request.path(), failure);
         return new Problem(
                         ProblemCode.INTERNAL,
                         request.method() + " " + request.path()
                                 + " failed with an internal error. See the broker log for details.")
-                .toReply(dialect);
+                .toReply(errorFormat);
     }
 
     /**
@@ -218,7 +224,7 @@ final class ApiDispatch {
      *
      * @return the status that was sent
      */
-    private Future<Integer> write(HttpServerResponse response, Route route, Dialect dialect, ApiReply reply) {
+    private Future<Integer> write(HttpServerResponse response, Route route, ErrorFormat errorFormat, ApiReply reply) {
         int sizeBytes = reply.body().length();
         if (sizeBytes <= HttpMemory.SMALL_BYTES || (route.changes() && !route.asks())) {
             return writeCounted(response, reply).map(reply.status());
@@ -229,7 +235,7 @@ final class ApiDispatch {
                     .map(reply.status());
         }
         Problem full = HttpMemory.unreadResponses();
-        return writeCounted(response, full.toReply(dialect)).map(full.code().status());
+        return writeCounted(response, full.toReply(errorFormat)).map(full.code().status());
     }
 
     /** The response counts against the memory limit until the client has read it or disconnected. */

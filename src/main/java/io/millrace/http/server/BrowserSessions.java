@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.millrace.common.Secret;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.security.login.GuestSessions;
+import io.millrace.security.login.OidcSessions;
 import io.millrace.security.login.SessionTokens;
 import io.millrace.security.token.LoginAttempt;
 import io.millrace.security.token.TokenOwner;
@@ -38,11 +38,11 @@ final class BrowserSessions {
 
     private final SessionTokens tokens;
     /** Sessions of users authenticated by an identity provider; empty if there is none. */
-    private final Optional<GuestSessions> guests;
+    private final Optional<OidcSessions> guests;
 
-    private final SessionEnding ending;
+    private final SessionRevoker ending;
 
-    BrowserSessions(SessionTokens tokens, Optional<GuestSessions> guests, SessionEnding ending) {
+    BrowserSessions(SessionTokens tokens, Optional<OidcSessions> guests, SessionRevoker ending) {
         this.ending = ending;
         this.tokens = tokens;
         this.guests = guests;
@@ -56,15 +56,15 @@ final class BrowserSessions {
     record Attempt(LoginAttempt attempt, String to) {}
 
     /** Returns the logged-in user, or empty if the request has no valid session cookie. */
-    Optional<Visitor> visitor(HttpServerRequest request) {
+    Optional<AuthenticatedUser> visitor(HttpServerRequest request) {
         return cookie(name(request), request)
                 .flatMap(token -> tokens.session(token)
-                        .map(session -> new Visitor(
+                        .map(session -> new AuthenticatedUser(
                                 session.user(),
                                 Set.of(),
                                 () -> tokens.session(token).isPresent()))
                         .or(() -> guest(token)
-                                .map(guest -> new Visitor(
+                                .map(guest -> new AuthenticatedUser(
                                         guest.name(),
                                         guest.groups(),
                                         () -> guests.orElseThrow().stands(guest)))));
@@ -81,7 +81,7 @@ final class BrowserSessions {
                 .orElseGet(Future::succeededFuture);
     }
 
-    private Optional<GuestSessions.Guest> guest(Secret token) {
+    private Optional<OidcSessions.Guest> guest(Secret token) {
         return guests.flatMap(known -> known.guest(token));
     }
 
@@ -98,7 +98,7 @@ final class BrowserSessions {
                 request.method().equals(HttpMethod.GET) && "navigate".equals(request.getHeader("Sec-Fetch-Mode"));
         return isLink
                 ? Optional.empty()
-                : SiteGuard.originComplaint(request)
+                : CrossSiteGuard.originComplaint(request)
                         .map(foreign -> new Problem(
                                 ProblemCode.CROSS_SITE, "Cross-site requests cannot use a console session."));
     }
@@ -117,8 +117,8 @@ final class BrowserSessions {
      * @param sessionMs the session lifetime, or 0 for that of the token
      */
     boolean begin(HttpServerRequest request, TokenOwner owner, long sessionMs) {
-        GuestSessions known = guests.orElseThrow();
-        GuestSessions.Guest guest = known.guest(owner.name(), owner.groups(), owner.endMs(), sessionMs);
+        OidcSessions known = guests.orElseThrow();
+        OidcSessions.Guest guest = known.guest(owner.name(), owner.groups(), owner.endMs(), sessionMs);
         Optional<Secret> token = known.issue(guest);
         token.ifPresent(issued -> set(request, issued.reveal(), known.leftSeconds(guest)));
         return token.isPresent();

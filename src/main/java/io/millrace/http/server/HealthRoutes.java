@@ -15,14 +15,14 @@ import java.util.function.Function;
 final class HealthRoutes {
     private static final int NOT_READY = 503;
 
-    private final HttpGate gate;
+    private final HttpServerState gate;
     private final Function<HealthCheck, String> shown;
 
     /**
      * @param login whether authentication is enabled; health requests are unauthenticated, so file system paths are
      *     then omitted
      */
-    HealthRoutes(HttpGate gate, boolean login) {
+    HealthRoutes(HttpServerState gate, boolean login) {
         this.gate = gate;
         this.shown = login ? HealthCheck::told : HealthCheck::detail;
     }

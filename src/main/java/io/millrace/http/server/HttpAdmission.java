@@ -28,7 +28,7 @@ final class HttpAdmission {
      * services for other callers.
      */
     Optional<Problem> complaint(RoutingContext context, boolean changes) {
-        Optional<Problem> unfit = SiteGuard.complaint(context.request()).or(() -> coding(context.request()));
+        Optional<Problem> unfit = CrossSiteGuard.complaint(context.request()).or(() -> coding(context.request()));
         if (unfit.isPresent() || !changes || !readOnly || isDryRun(context.queryParams())) {
             return unfit;
         }
@@ -41,7 +41,7 @@ final class HttpAdmission {
 
     /** Returns why a read that advances a group's position is rejected. */
     Optional<Problem> complaintOfMove(RoutingContext context) {
-        return SiteGuard.originComplaint(context.request())
+        return CrossSiteGuard.originComplaint(context.request())
                 .or(() -> readOnly
                         ? Optional.of(new Problem(
                                 ProblemCode.READ_ONLY,
@@ -66,7 +66,7 @@ final class HttpAdmission {
     /** Returns why the current ACLs deny the caller a route. */
     Optional<Problem> forbidden(RoutingContext context, Endpoint endpoint) {
         return access.complaint(
-                caller(context), endpoint, context.pathParams(), RequestReading.query(context.queryParams()));
+                caller(context), endpoint, context.pathParams(), ApiRequestParser.query(context.queryParams()));
     }
 
     /** Returns why the client is throttled. Otherwise, arranges for the request to be charged to its quota. */
@@ -83,7 +83,7 @@ final class HttpAdmission {
 
     /** Returns the caller as established by authentication. */
     static Caller caller(RoutingContext context) {
-        Caller known = context.get(HttpLogin.CALLER);
+        Caller known = context.get(HttpAuthenticator.CALLER);
         return known != null
                 ? known
                 : new Caller(Caller.ANONYMOUS, context.request().remoteAddress().hostAddress());

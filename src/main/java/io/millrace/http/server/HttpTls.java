@@ -2,9 +2,9 @@ package io.millrace.http.server;
 
 import io.millrace.security.keys.PrincipalMapping;
 import io.millrace.security.keys.UnusableKeysException;
-import io.millrace.security.tls.ClientCertificates;
+import io.millrace.security.tls.ClientAuthMode;
 import io.millrace.security.tls.LoadedKeys;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.security.tls.SocketPurpose;
 import io.millrace.security.tls.TlsSettings;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
@@ -33,13 +33,13 @@ public final class HttpTls {
                 .setClientAuth(clientAuth(settings.clients()))
                 .setKeyCertOptions(KeyCertOptions.wrap(keys.keyManagers()))
                 .setEnabledSecureTransportProtocols(new LinkedHashSet<>(settings.protocols()));
-        if (settings.clients() != ClientCertificates.NONE) {
+        if (settings.clients() != ClientAuthMode.NONE) {
             options.setTrustOptions(TrustOptions.wrap(keys.trustManager(forEngine)));
         }
         settings.cipherSuites().forEach(options::addEnabledCipherSuite);
     }
 
-    private static ClientAuth clientAuth(ClientCertificates clients) {
+    private static ClientAuth clientAuth(ClientAuthMode clients) {
         return switch (clients) {
             case NONE -> ClientAuth.NONE;
             case REQUESTED -> ClientAuth.REQUEST;
@@ -57,7 +57,7 @@ public final class HttpTls {
     }
 
     void addTo(HttpServerOptions server) {
-        server.setTcpUserTimeout(SocketUse.HTTPS.userTimeout());
+        server.setTcpUserTimeout(SocketPurpose.HTTPS.userTimeout());
         server.setSsl(true)
                 .setClientAuth(options.getClientAuth())
                 .setKeyCertOptions(options.getKeyCertOptions())

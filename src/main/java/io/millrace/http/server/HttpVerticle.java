@@ -7,9 +7,9 @@ import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RouteTable;
-import io.millrace.security.issuer.SignIn;
+import io.millrace.security.issuer.OidcLoginFlow;
 import io.millrace.security.login.FailedLogins;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.security.tls.SocketPurpose;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServer;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The event-loop verticle that serves the broker's HTTP port. N instances share the port, and each connection stays on
- * the event loop of the instance that accepted it. Each instance builds its own router when the {@link HttpGate} opens.
+ * the event loop of the instance that accepted it. Each instance builds its own router when the {@link HttpServerState} opens.
  */
 public final class HttpVerticle extends VerticleBase {
     private static final Logger log = LoggerFactory.getLogger(HttpVerticle.class);
@@ -49,7 +49,7 @@ public final class HttpVerticle extends VerticleBase {
     private final HttpConfig config;
     private final Optional<HttpTls> tls;
     private final HostGuard hosts;
-    private final HttpGate gate;
+    private final HttpServerState gate;
     private final HttpMemory memory;
     private final FailedLogins failures = new FailedLogins(SystemClock.INSTANCE, FAILURE_DELAY_MS);
     private @Nullable HttpServer server;
@@ -57,7 +57,7 @@ public final class HttpVerticle extends VerticleBase {
     private @Nullable Router openRouter;
     private @Nullable RouteTable openRoutes;
 
-    public HttpVerticle(HttpConfig config, Optional<HttpTls> tls, HttpGate gate, HttpMemory memory) {
+    public HttpVerticle(HttpConfig config, Optional<HttpTls> tls, HttpServerState gate, HttpMemory memory) {
         this.config = config;
         this.tls = tls;
         this.hosts = new HostGuard(config);
@@ -77,7 +77,7 @@ public final class HttpVerticle extends VerticleBase {
                 .setMaxWebSocketFrameSize(MAX_WEB_SOCKET_FRAME_BYTES)
                 .setMaxWebSocketMessageSize(MAX_WEB_SOCKET_FRAME_BYTES)
                 .setHandle100ContinueAutomatically(true);
-        options.setTcpUserTimeout(SocketUse.HTTP.userTimeout());
+        options.setTcpUserTimeout(SocketPurpose.HTTP.userTimeout());
         tls.ifPresent(keys -> keys.addTo(options));
         closedRouter = closedRouter();
         HttpServer listening = vertx.createHttpServer(options)
@@ -111,27 +111,27 @@ public final class HttpVerticle extends VerticleBase {
     }
 
     private void handle(HttpServerRequest request) {
-        RequestEnd.after(vertx, request, RequestEnd.BOUNDS);
+        RequestDrainer.after(vertx, request, RequestDrainer.BOUNDS);
         Optional<Problem> refused = TargetGuard.complaint(request).or(() -> hosts.complaint(request));
         if (refused.isPresent()) {
             refuse(request, refused.get());
             return;
         }
-        SiteGuard.protect(request.response());
+        CrossSiteGuard.protect(request.response());
         Optional<RouteTable> routes = gate.routes();
         Router router = routes.isPresent() ? routerOf(routes.get()) : Objects.requireNonNull(closedRouter);
-        router.handle(PlainTarget.of(request));
+        router.handle(NormalizedRequest.of(request));
     }
 
     private void refuseMalformed(HttpServerRequest request) {
-        RequestEnd.after(vertx, request, RequestEnd.BOUNDS);
+        RequestDrainer.after(vertx, request, RequestDrainer.BOUNDS);
         refuse(request, MalformedRequests.complaint(request, MAX_TARGET_BYTES, MAX_HEADER_BYTES));
     }
 
     /** Responds and accepts no more requests on this connection, because the rest of this one may still be arriving. */
     private static void refuse(HttpServerRequest request, Problem problem) {
-        SiteGuard.protect(request.response());
-        LastAnswer.of(request.response())
+        CrossSiteGuard.protect(request.response());
+        ClosingResponse.of(request.response())
                 .setStatusCode(problem.code().status())
                 .putHeader("Content-Type", Problem.MEDIA_TYPE)
                 .end(problem.toReply().body());
@@ -163,8 +163,8 @@ public final class HttpVerticle extends VerticleBase {
         return made;
     }
 
-    private void addLogin(Router router, HttpUsers users) {
-        PasswordGuard passwords = new PasswordGuard(context, users.passwords(), failures);
+    private void addLogin(Router router, HttpAuthMechanisms users) {
+        HttpPasswordVerifier passwords = new HttpPasswordVerifier(context, users.passwords(), failures);
         BrowserSessions sessions =
                 new BrowserSessions(users.sessions(), users.signIn().map(way -> users.guests()), users.ending());
         users.signIn()
@@ -175,12 +175,13 @@ public final class HttpVerticle extends VerticleBase {
                         passwords,
                         sessions,
                         users.secret(),
-                        users.signIn().map(SignIn::host),
+                        users.signIn().map(OidcLoginFlow::host),
                         gate.audit())
                 .addTo(router);
         Set<String> open = config.metricsOpen() ? Set.of("/metrics") : Set.of();
-        Optional<TokenGuard> tokens = users.issuer().map(issuer -> new TokenGuard(context, issuer, failures));
-        router.route().handler(new HttpLogin(users, passwords, tokens, sessions, tls, open, gate.audit()));
+        Optional<HttpTokenVerifier> tokens =
+                users.issuer().map(identityProvider -> new HttpTokenVerifier(context, identityProvider, failures));
+        router.route().handler(new HttpAuthenticator(users, passwords, tokens, sessions, tls, open, gate.audit()));
     }
 
     private Router closedRouter() {

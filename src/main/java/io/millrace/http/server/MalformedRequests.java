@@ -1,6 +1,6 @@
 package io.millrace.http.server;
 
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
@@ -28,6 +28,6 @@ final class MalformedRequests {
         return new Problem(
                 ProblemCode.BAD_REQUEST,
                 "Malformed HTTP/1.1 request: "
-                        + Quoted.ended(cause == null ? "it cannot be parsed" : cause.getMessage()));
+                        + EmbeddedMessage.ended(cause == null ? "it cannot be parsed" : cause.getMessage()));
     }
 }

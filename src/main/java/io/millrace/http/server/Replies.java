@@ -1,7 +1,7 @@
 package io.millrace.http.server;
 
 import io.millrace.http.ApiReply;
-import io.millrace.http.Dialect;
+import io.millrace.http.ErrorFormat;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
@@ -30,7 +30,7 @@ final class Replies {
         response.putHeader("Cache-Control", "no-store");
         if (reply.status() == ProblemCode.BODY_TOO_LARGE.status()
                 || reply.status() == ProblemCode.BODY_TOO_SLOW.status()) {
-            LastAnswer.of(response);
+            ClosingResponse.of(response);
         }
         return reply.mediaType().isEmpty()
                 ? response.end()
@@ -38,8 +38,8 @@ final class Replies {
     }
 
     /** Responds without waiting for the rest of the request body. */
-    static void refuseEarly(RoutingContext context, Problem problem, Dialect dialect) {
-        write(LastAnswer.of(context.response()), problem.toReply(dialect));
+    static void refuseEarly(RoutingContext context, Problem problem, ErrorFormat errorFormat) {
+        write(ClosingResponse.of(context.response()), problem.toReply(errorFormat));
     }
 
     static void methodNotAllowed(RoutingContext context, String path, RouteTable table) {
@@ -70,7 +70,7 @@ final class Replies {
 
     /** Engines attempt table writes in several ways, and show the response to their users. */
     private static boolean isWriteToTable(HttpServerRequest request) {
-        return Dialect.ofPath(request.path()).isPresent()
+        return ErrorFormat.ofPath(request.path()).isPresent()
                 && !request.method().equals(HttpMethod.GET)
                 && !request.method().equals(HttpMethod.HEAD);
     }
@@ -102,10 +102,10 @@ final class Replies {
     }
 
     /** Without a route, only the body can identify a Strimzi bridge client. */
-    private static Dialect dialectOf(HttpServerRequest request) {
+    private static ErrorFormat dialectOf(HttpServerRequest request) {
         String body = request.getHeader("Content-Type");
-        return Dialect.ofPath(request.path())
+        return ErrorFormat.ofPath(request.path())
                 .orElseGet(() ->
-                        Dialect.of(request.getHeader("Accept"), body != null && body.startsWith(MediaTypes.KAFKA)));
+                        ErrorFormat.of(request.getHeader("Accept"), body != null && body.startsWith(MediaTypes.KAFKA)));
     }
 }

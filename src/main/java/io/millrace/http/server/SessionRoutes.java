@@ -1,12 +1,12 @@
 package io.millrace.http.server;
 
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Secret;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.audit.HttpAudit;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,7 +31,7 @@ final class SessionRoutes {
 
     private final Vertx vertx;
     private final HttpMemory memory;
-    private final PasswordGuard passwords;
+    private final HttpPasswordVerifier passwords;
     private final BrowserSessions sessions;
     private final Supplier<Future<Void>> secret;
     /** The single sign-on provider; empty if there is none. */
@@ -47,7 +47,7 @@ final class SessionRoutes {
     SessionRoutes(
             Vertx vertx,
             HttpMemory memory,
-            PasswordGuard passwords,
+            HttpPasswordVerifier passwords,
             BrowserSessions sessions,
             Supplier<Future<Void>> secret,
             Optional<String> issuer,
@@ -70,7 +70,7 @@ final class SessionRoutes {
                                 .put(
                                         "user",
                                         sessions.visitor(context.request())
-                                                .map(Visitor::user)
+                                                .map(AuthenticatedUser::user)
                                                 .orElse(null))
                                 .put("issuer", issuer.orElse(null))));
         router.route(HttpMethod.POST, PATH).handler(this::logIn);
@@ -90,12 +90,12 @@ final class SessionRoutes {
 
     private void logIn(RoutingContext context) {
         HttpServerRequest request = context.request();
-        Optional<Problem> foreign = SiteGuard.complaint(request);
+        Optional<Problem> foreign = CrossSiteGuard.complaint(request);
         if (foreign.isPresent()) {
             send(context, foreign.get().toReply());
             return;
         }
-        BodyReading reading = new BodyReading(vertx, request, memory, MAX_BODY_BYTES);
+        RequestBodyReader reading = new RequestBodyReader(vertx, request, memory, MAX_BODY_BYTES);
         reading.read()
                 .compose(body -> accepted(request, body))
                 .onSuccess(done -> request.response().setStatusCode(NO_CONTENT).end())
@@ -112,7 +112,7 @@ final class SessionRoutes {
                 .map(accepted -> {
                     audit.login(request, user, "CONSOLE", accepted);
                     if (!accepted || !sessions.begin(request, user)) {
-                        throw new RequestRefused(ProblemCode.LOGIN_NEEDED, "Invalid username or password.");
+                        throw new RequestRejectedException(ProblemCode.LOGIN_NEEDED, "Invalid username or password.");
                     }
                     return true;
                 });
@@ -127,12 +127,12 @@ final class SessionRoutes {
         } catch (DecodeException | ClassCastException noObject) {
             // Falls through to the error for any other invalid body.
         }
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.BAD_JSON, "Send a username and password: {\"user\": \"ann\", \"password\": \"…\"}.");
     }
 
     private static Problem problem(Throwable failure) {
-        if (!(failure instanceof RequestRefused refused)) {
+        if (!(failure instanceof RequestRejectedException refused)) {
             log.error("Unexpected error during an HTTP login", failure);
             return new Problem(
                     ProblemCode.INTERNAL, "The login failed with an internal error. See the broker log for details.");
@@ -144,13 +144,13 @@ final class SessionRoutes {
     }
 
     private void logOut(RoutingContext context) {
-        Optional<Problem> foreign = SiteGuard.complaint(context.request());
+        Optional<Problem> foreign = CrossSiteGuard.complaint(context.request());
         if (foreign.isPresent()) {
             send(context, foreign.get().toReply());
             return;
         }
         HttpServerRequest request = context.request();
-        sessions.visitor(request).ifPresent(visitor -> audit.logout(request, visitor.user()));
+        sessions.visitor(request).ifPresent(authenticatedUser -> audit.logout(request, authenticatedUser.user()));
         sessions.end(request)
                 .onSuccess(ended -> context.response().setStatusCode(NO_CONTENT).end())
                 .onFailure(failure -> {
@@ -160,7 +160,7 @@ final class SessionRoutes {
                     Problem problem = new Problem(
                             ProblemCode.NOT_READY,
                             "This browser is logged out, but the cluster could not revoke the session: "
-                                    + Quoted.ended(failure.getMessage())
+                                    + EmbeddedMessage.ended(failure.getMessage())
                                     + " Any copy of the session cookie remains valid until it expires.");
                     send(context, problem.toReply());
                 });

@@ -3,12 +3,12 @@ package io.millrace.http.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.millrace.common.Secret;
-import io.millrace.common.SocketReasons;
+import io.millrace.common.SocketErrorMessages;
 import io.millrace.http.audit.HttpAudit;
-import io.millrace.security.issuer.SignIn;
+import io.millrace.security.issuer.OidcLoginFlow;
 import io.millrace.security.token.LoginAttempt;
 import io.millrace.security.token.TokenOwner;
-import io.millrace.security.token.TokenVerdict;
+import io.millrace.security.token.TokenValidationResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -36,14 +36,18 @@ final class SignInRoutes {
     private static final int MAX_WAY = 2_000;
 
     private final Context context;
-    private final SignIn issuer;
+    private final OidcLoginFlow issuer;
     private final BrowserSessions sessions;
     private final Supplier<Future<Void>> secret;
     private final HttpAudit audit;
 
     /** @param secret creates the shared cluster secret that signs sessions, if it does not exist yet */
     SignInRoutes(
-            Context context, SignIn issuer, BrowserSessions sessions, Supplier<Future<Void>> secret, HttpAudit audit) {
+            Context context,
+            OidcLoginFlow issuer,
+            BrowserSessions sessions,
+            Supplier<Future<Void>> secret,
+            HttpAudit audit) {
         this.context = context;
         this.issuer = issuer;
         this.sessions = sessions;
@@ -68,7 +72,7 @@ final class SignInRoutes {
                     sessions.attempt(request, attempt, to);
                     send(request, page);
                 })
-                .onFailure(failure -> fail(request, to, "away", SocketReasons.of(failure)));
+                .onFailure(failure -> fail(request, to, "away", SocketErrorMessages.of(failure)));
     }
 
     private void back(RoutingContext routing) {
@@ -92,14 +96,14 @@ final class SignInRoutes {
         }
         issuer.owner(context, begun.get().attempt(), address(request), Secret.of(code))
                 .onSuccess(verdict -> settle(request, to, verdict))
-                .onFailure(failure -> fail(request, to, "away", SocketReasons.of(failure)));
+                .onFailure(failure -> fail(request, to, "away", SocketErrorMessages.of(failure)));
     }
 
-    private void settle(HttpServerRequest request, String to, TokenVerdict verdict) {
-        if (verdict instanceof TokenVerdict.Refused refused) {
+    private void settle(HttpServerRequest request, String to, TokenValidationResult verdict) {
+        if (verdict instanceof TokenValidationResult.Refused refused) {
             audit.login(request, refused.user(), HOW, refused.reason());
             fail(request, to, "refused", "the token was rejected: " + refused.reason());
-        } else if (verdict instanceof TokenVerdict.Accepted accepted) {
+        } else if (verdict instanceof TokenValidationResult.Accepted accepted) {
             letIn(request, to, accepted.owner());
         }
     }

@@ -1,25 +1,25 @@
 package io.millrace.http.shares;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.share.Acknowledgement;
+import io.millrace.http.AsyncLoop;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
-import io.millrace.http.PollClock;
-import io.millrace.http.Polls;
+import io.millrace.http.PollDeadline;
+import io.millrace.http.PollSequencer;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
-import io.millrace.http.Steps;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.RoutedShares.Visited;
 import io.millrace.http.cluster.RoutedShares.VisitedPartition;
-import io.millrace.http.decoding.RecordReading;
+import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.service.schema.SchemaLookup;
-import io.millrace.share.SharePlace;
-import io.millrace.share.ShareVisit;
-import io.millrace.share.ShareWishes;
+import io.millrace.share.SessionlessShareRequest;
+import io.millrace.share.ShareFetchParams;
+import io.millrace.share.SharePartitionId;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,15 +49,15 @@ final class ShareConsumer {
     private final JsonObject wanted;
 
     private final RoutedShares shares;
-    private final RecordReading reading;
+    private final RecordFormatConverter reading;
     private final HttpMemory memory;
-    private final Polls polls;
+    private final PollSequencer pollSequencer;
     /** The partitions in which the group is known to have a start offset. */
-    private final Set<SharePlace> begun = new HashSet<>();
+    private final Set<SharePartitionId> begun = new HashSet<>();
 
     private boolean closed;
     /** The permissions of the last caller to poll, with which records are decoded. */
-    private Rights lastReader = Rights.OF_NODE;
+    private CallerPermissions lastReader = CallerPermissions.OF_NODE;
 
     /** The principal that set the subscription, or empty if another broker received it. */
     private String subscriber = "";
@@ -77,12 +77,12 @@ final class ShareConsumer {
         this.name = name;
         this.wanted = wanted;
         this.settings = ShareSettings.read(JsonFields.read(wanted.toBuffer()));
-        this.reading = new RecordReading(
+        this.reading = new RecordFormatConverter(
                 schemas.seenBy(subject -> SubjectAccess.sees(lastReader, subject)), settings.format());
         this.membership = membership;
         this.shares = shares;
         this.memory = memory;
-        this.polls = new Polls(name);
+        this.pollSequencer = new PollSequencer(name);
     }
 
     /**
@@ -99,7 +99,7 @@ final class ShareConsumer {
                 .put("topics", new JsonArray(membership.topics()));
     }
 
-    void subscribe(List<String> topics, Rights client) {
+    void subscribe(List<String> topics, CallerPermissions client) {
         subscriber = client.caller().principal();
         membership.subscribe(topics);
     }
@@ -109,64 +109,64 @@ final class ShareConsumer {
     }
 
     boolean polling() {
-        return polls.isPolling();
+        return pollSequencer.isPolling();
     }
 
     /** Returns records, which remain acquired by this consumer until they are acknowledged or their locks expire. */
-    Future<SharedArray> poll(String exchange, Rights reader, int maxBytes, PollClock clock) {
+    Future<AcquiredRecordArray> poll(String exchange, CallerPermissions reader, int maxBytes, PollDeadline clock) {
         if (!subscribed()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.NOT_SUBSCRIBED, "Consumer '" + name + "' is not subscribed to any topics.");
         }
         reader.requireAnyToRead(membership.topics(), subscriber);
         lastReader = reader;
-        Supplier<Future<SharedArray>> read =
+        Supplier<Future<AcquiredRecordArray>> read =
                 () -> pollOn(reader, maxBytes, clock).map(found -> {
                     if (found.count() == 0) {
                         reader.requireAllToRead(membership.topics(), subscriber);
                     }
                     return found;
                 });
-        return polls.poll(exchange, clock, read, found -> {
-            Map<SharePlace, List<Acknowledgement>> handedOver = found.handedOver();
+        return pollSequencer.poll(exchange, clock, read, found -> {
+            Map<SharePartitionId, List<Acknowledgement>> handedOver = found.handedOver();
             return () -> giveBack(handedOver);
         });
     }
 
     /** Immediately releases the records of a response that did not reach the client. */
     void undelivered(String exchange) {
-        polls.undelivered(exchange);
+        pollSequencer.undelivered(exchange);
     }
 
-    private void giveBack(Map<SharePlace, List<Acknowledgement>> handedOver) {
+    private void giveBack(Map<SharePartitionId, List<Acknowledgement>> handedOver) {
         if (!handedOver.isEmpty()) {
             log.debug(
                     "Released the records that were not delivered to share consumer '{}' of group '{}'", name, groupId);
-            visit(List.of(), handedOver, ShareWishes.NOTHING);
+            visit(List.of(), handedOver, ShareFetchParams.NOTHING);
         }
     }
 
     /** Partitions that the client may not read are left to other members. */
-    private Future<SharedArray> pollOn(Rights reader, int maxBytes, PollClock clock) {
-        List<SharePlace> places = membership.places().stream()
+    private Future<AcquiredRecordArray> pollOn(CallerPermissions reader, int maxBytes, PollDeadline clock) {
+        List<SharePartitionId> places = membership.places().stream()
                 .filter(place -> reader.mayRead(membership.topic(place)))
                 .toList();
         if (places.isEmpty()) {
             return clock.leftMs() <= 0 || closed
-                    ? Future.succeededFuture(new SharedArray(settings.format(), reading))
+                    ? Future.succeededFuture(new AcquiredRecordArray(settings.format(), reading))
                     : clock.pause()
                             .compose(later -> membership.heartbeat())
                             .compose(told -> pollOn(reader, maxBytes, clock));
         }
         long beganMs = clock.leftMs();
         long waitMs = shares.leaders(places) > 1 ? Math.min(TURN_OF_SEVERAL_MS, clock.turnMs()) : clock.turnMs();
-        ShareWishes wishes = RoutedShares.wishes((int) waitMs, maxBytes, settings.maxRecords());
+        ShareFetchParams wishes = RoutedShares.wishes((int) waitMs, maxBytes, settings.maxRecords());
         return visit(places, Map.of(), wishes).compose(this::withSchemas).compose(visited -> {
-            SharedArray found = unpack(visited.partitions());
+            AcquiredRecordArray found = unpack(visited.partitions());
             boolean over = found.count() > 0 || clock.leftMs() <= 0 || closed;
             Future<?> said = found.unseen().isEmpty()
                     ? Future.succeededFuture()
-                    : visit(List.of(), found.unseen(), ShareWishes.NOTHING);
+                    : visit(List.of(), found.unseen(), ShareFetchParams.NOTHING);
             return said.compose(done -> {
                 if (found.count() == 0 && found.unreadable().isPresent()) {
                     return Future.failedFuture(found.unreadable().get());
@@ -184,19 +184,19 @@ final class ShareConsumer {
 
     private Future<Visited> withSchemas(Visited visited) {
         return settings.format().hasSchema()
-                ? reading.fetch(SharedArray.missing(reading, visited.partitions()))
+                ? reading.fetch(AcquiredRecordArray.missing(reading, visited.partitions()))
                         .map(visited)
                 : Future.succeededFuture(visited);
     }
 
-    private SharedArray unpack(List<VisitedPartition> partitions) {
+    private AcquiredRecordArray unpack(List<VisitedPartition> partitions) {
         long bytes = 2
                 * partitions.stream()
                         .mapToLong(partition -> partition.batches().remaining())
                         .sum();
         memory.hold(bytes); // The records are already acquired, whether or not memory is available.
         try {
-            SharedArray found = new SharedArray(settings.format(), reading);
+            AcquiredRecordArray found = new AcquiredRecordArray(settings.format(), reading);
             partitions.forEach(partition -> found.add(membership.topic(partition.place()), partition));
             return found;
         } finally {
@@ -205,21 +205,22 @@ final class ShareConsumer {
     }
 
     private Future<Visited> visit(
-            List<SharePlace> places, Map<SharePlace, List<Acknowledgement>> said, ShareWishes wishes) {
-        return shares.visit(new ShareVisit(groupId, membership.memberId(), name + "@http", places, said), wishes);
+            List<SharePartitionId> places, Map<SharePartitionId, List<Acknowledgement>> said, ShareFetchParams wishes) {
+        return shares.visit(
+                new SessionlessShareRequest(groupId, membership.memberId(), name + "@http", places, said), wishes);
     }
 
     /** Applies the client's acknowledgements. Fails with a message for each partition where that was not possible. */
-    Future<Integer> acknowledge(Rights reader, Map<SharePlace, List<Acknowledgement>> said) {
-        return visit(List.of(), said, ShareWishes.NOTHING).map(visited -> {
+    Future<Integer> acknowledge(CallerPermissions reader, Map<SharePartitionId, List<Acknowledgement>> said) {
+        return visit(List.of(), said, ShareFetchParams.NOTHING).map(visited -> {
             List<String> complaints = new ArrayList<>();
             visited.acknowledged()
-                    .forEach((place, refusal) -> refusal.map(Refusal::message)
+                    .forEach((place, refusal) -> refusal.map(OperationError::message)
                             .ifPresent(why ->
                                     complaints.add(membership.topic(place) + "-" + place.partition() + ": " + why)));
             if (!complaints.isEmpty()) {
                 boolean some = complaints.size() < said.size();
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.ILLEGAL_STATE,
                         String.join(" ", complaints)
                                 + (some ? " The acknowledgements for the other partitions were applied." : ""));
@@ -234,8 +235,8 @@ final class ShareConsumer {
     }
 
     /** Waits for the first assignment, so that the group receives all records produced from now on. */
-    Future<Void> begin(PollClock clock) {
-        return Steps.whileTrue(() -> heartbeat()
+    Future<Void> begin(PollDeadline clock) {
+        return AsyncLoop.whileTrue(() -> heartbeat()
                 .compose(told -> membership.awaitsPlaces() && clock.leftMs() > 0 && !closed
                         ? clock.pause().map(true)
                         : Future.succeededFuture(false)));
@@ -245,10 +246,10 @@ final class ShareConsumer {
      * A group's start offset is set by its first fetch from a partition, so this fetches without waiting for a poll.
      */
     private Future<Void> beginInNew() {
-        List<SharePlace> places = membership.places();
+        List<SharePartitionId> places = membership.places();
         begun.retainAll(new HashSet<>(places));
         List<Future<?>> asked = new ArrayList<>();
-        for (SharePlace place : places) {
+        for (SharePartitionId place : places) {
             if (begun.add(place)) {
                 asked.add(shares.reopen(groupId, place, List.of(), 0).onComplete(answer -> {
                     if (answer.failed() || answer.result() instanceof Outcome.Refused<Long>) {

@@ -3,29 +3,29 @@ package io.millrace.http.shares;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
-import static io.millrace.http.Needs.onGroup;
+import static io.millrace.http.RequiredPermissions.onGroup;
 import static io.millrace.security.access.Operation.DESCRIBE;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.coordinator.share.ShareCensus;
+import io.millrace.coordinator.share.SharePartitionStats;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.security.access.Operation;
 import io.millrace.service.metadata.CoordinatorLookup;
+import io.millrace.share.SessionlessShareService;
 import io.millrace.share.ShareOffsets;
-import io.millrace.share.SharePlace;
-import io.millrace.share.ShareReport;
-import io.millrace.share.ShareVisits;
+import io.millrace.share.SharePartitionId;
+import io.millrace.share.SharePartitionStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -47,12 +47,12 @@ public final class ShareGroupResource {
     /** Longer than the coordinator waits for the partition leaders. */
     private static final int TIMEOUT_MS = 15_000;
 
-    private final ShareVisits shares;
+    private final SessionlessShareService shares;
     private final ShareOffsets offsets;
     private final ClusterView cluster;
     private final CoordinatorLookup coordinators;
     private final ForwardedRequests forwarded;
-    private final EveryNode nodes;
+    private final ScatterGather nodes;
     private final Optional<String> readOnly;
 
     /**
@@ -61,12 +61,12 @@ public final class ShareGroupResource {
      * @param readOnly the reason why changes over HTTP are rejected, or empty if they are allowed
      */
     public ShareGroupResource(
-            ShareVisits shares,
+            SessionlessShareService shares,
             ShareOffsets offsets,
             ClusterView cluster,
             CoordinatorLookup coordinators,
             ForwardedRequests forwarded,
-            EveryNode nodes,
+            ScatterGather nodes,
             Optional<String> readOnly) {
         this.readOnly = readOnly;
         this.shares = shares;
@@ -96,7 +96,7 @@ public final class ShareGroupResource {
     /** Immediately releases a partition's acquired records, as if their locks had expired. */
     private Future<ApiReply> release(ApiRequest request) {
         readOnly.ifPresent(why -> {
-            throw new RequestRefused(ProblemCode.READ_ONLY, why);
+            throw new RequestRejectedException(ProblemCode.READ_ONLY, why);
         });
         place(request); // Rejects an unknown target before querying any broker.
         return nodes.ask(RELEASE_HERE, request).map(answers -> {
@@ -115,32 +115,32 @@ public final class ShareGroupResource {
                 .map(released -> ApiReply.json(new JsonArray().add(new JsonObject().put("released", released))));
     }
 
-    private SharePlace place(ApiRequest request) {
+    private SharePartitionId place(ApiRequest request) {
         JsonFields body = request.json();
         String name = body.requiredText("topic");
-        request.rights().require(Right.onTopic(Operation.READ, name));
+        request.rights().require(RoutePermission.onTopic(Operation.READ, name));
         TopicRegistration topic = cluster.image()
                 .topic(name)
-                .orElseThrow(
-                        () -> new RequestRefused(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
         int partition =
                 (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
         body.end();
-        return new SharePlace(topic.id(), partition);
+        return new SharePartitionId(topic.id(), partition);
     }
 
     private Future<ApiReply> here(ApiRequest request) {
         return shares.report(request.pathParameter("group")).map(reports -> {
             JsonArray partitions = new JsonArray();
-            for (ShareReport report : reports) {
+            for (SharePartitionStatus report : reports) {
                 cluster.image().topic(report.place().topicId()).ifPresent(topic -> partitions.add(json(topic, report)));
             }
             return ApiReply.json(partitions);
         });
     }
 
-    private static JsonObject json(TopicRegistration topic, ShareReport report) {
-        ShareCensus census = report.census();
+    private static JsonObject json(TopicRegistration topic, SharePartitionStatus report) {
+        SharePartitionStats census = report.census();
         JsonArray consumers = new JsonArray();
         long inFlight = 0;
         for (Map.Entry<String, Long> has : census.inFlight().entrySet()) {
@@ -182,7 +182,8 @@ public final class ShareGroupResource {
                                 answers)));
     }
 
-    private static ApiReply reply(String groupId, List<ShareOffsets.Position> positions, EveryNode.Answers answers) {
+    private static ApiReply reply(
+            String groupId, List<ShareOffsets.Position> positions, ScatterGather.Answers answers) {
         Map<String, JsonObject> atWork = new HashMap<>();
         answers.found()
                 .forEach(found -> atWork.put(found.getString("topic") + "-" + found.getInteger("partition"), found));

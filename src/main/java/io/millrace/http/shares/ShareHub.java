@@ -7,10 +7,10 @@ import io.millrace.http.BodySchema;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
-import io.millrace.http.PollClock;
+import io.millrace.http.PollDeadline;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.security.access.Operation;
 import io.millrace.service.group.GroupService;
@@ -37,7 +37,7 @@ public final class ShareHub {
     public static final String TYPE = "share";
 
     /** The body of an acknowledgement request. */
-    public static final BodySchema ACKNOWLEDGEMENTS = SpokenWords.BODY;
+    public static final BodySchema ACKNOWLEDGEMENTS = AcknowledgementParser.BODY;
 
     private static final Logger log = LoggerFactory.getLogger(ShareHub.class);
     private static final int DEFAULT_MAX_BYTES = 1 << 20;
@@ -52,7 +52,7 @@ public final class ShareHub {
     private final SchemaLookup schemas;
     private final HttpMemory memory;
     private final ToIntFunction<String> sessionMs;
-    private final LongFunction<PollClock> clocks;
+    private final LongFunction<PollDeadline> clocks;
     private final Notes notes;
     private final Map<Key, ShareConsumer> consumers = new HashMap<>();
 
@@ -80,7 +80,7 @@ public final class ShareHub {
             SchemaLookup schemas,
             HttpMemory memory,
             ToIntFunction<String> sessionMs,
-            LongFunction<PollClock> clocks,
+            LongFunction<PollDeadline> clocks,
             Notes notes) {
         this.groups = groups;
         this.cluster = cluster;
@@ -128,7 +128,7 @@ public final class ShareHub {
         if (consumer == null) {
             consumer = notes.find(groupId, name)
                     .map(note -> resumed(groupId, name, note, nowMs))
-                    .orElseThrow(() -> new RequestRefused(
+                    .orElseThrow(() -> new RequestRejectedException(
                             ProblemCode.CONSUMER_NOT_FOUND,
                             "Consumer '" + name + "' does not exist in group '" + groupId + "'. Create it again."));
         }
@@ -170,12 +170,12 @@ public final class ShareHub {
         JsonFields body = request.json();
         List<String> topics = body.texts("topics");
         if (body.text("topic_pattern").isPresent()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.UNPROCESSABLE,
                     "Share consumers do not support pattern subscriptions. Subscribe to topics by name.");
         }
         body.end();
-        topics.forEach(topic -> request.rights().require(Right.onTopic(Operation.READ, topic)));
+        topics.forEach(topic -> request.rights().require(RoutePermission.onTopic(Operation.READ, topic)));
         if (topics.isEmpty()) {
             return unsubscribe(request, nowMs);
         }
@@ -228,7 +228,8 @@ public final class ShareHub {
 
     public Future<ApiReply> acknowledge(ApiRequest request, long nowMs) {
         ShareConsumer consumer = find(request, nowMs);
-        return consumer.acknowledge(request.rights(), SpokenWords.read(request.json(), cluster, request.rights()))
+        return consumer.acknowledge(
+                        request.rights(), AcknowledgementParser.read(request.json(), cluster, request.rights()))
                 .compose(lockMs -> reply(new JsonObject().put("lock_ms", lockMs)));
     }
 
@@ -254,7 +255,8 @@ public final class ShareHub {
                 consumer.name,
                 consumer.groupId,
                 failure.getMessage());
-        if (failure instanceof RequestRefused refused && refused.problem().code() == ProblemCode.NO_COORDINATOR) {
+        if (failure instanceof RequestRejectedException refused
+                && refused.problem().code() == ProblemCode.NO_COORDINATOR) {
             consumers.remove(new Key(consumer.groupId, consumer.name), consumer);
         }
     }
@@ -265,7 +267,7 @@ public final class ShareHub {
 
     /** Rejects an operation that requires consumer positions. */
     public static Future<ApiReply> noPositions(ApiRequest request) {
-        throw new RequestRefused(
+        throw new RequestRejectedException(
                 ProblemCode.ILLEGAL_STATE,
                 "Consumer '" + request.pathParameter("name")
                         + "' is a share consumer and does not track offsets. Acknowledge its records with POST"

@@ -2,14 +2,14 @@ package io.millrace.http.shares;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.http.Problems;
 import io.millrace.service.group.GroupService;
-import io.millrace.share.SharePlace;
+import io.millrace.share.SharePartitionId;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class ShareMembership {
     private final String memberId;
     private final ClientIdentity client;
     private List<String> topics = List.of();
-    private List<SharePlace> places = List.of();
+    private List<SharePartitionId> places = List.of();
     private int epoch = ShareGroupHeartbeat.JOINS;
     private boolean changed = true;
     private int intervalMs = 1_000;
@@ -48,13 +48,13 @@ final class ShareMembership {
     }
 
     /** Returns the assigned partitions of topics that still exist. */
-    List<SharePlace> places() {
+    List<SharePartitionId> places() {
         return places.stream()
                 .filter(place -> cluster.image().topic(place.topicId()).isPresent())
                 .toList();
     }
 
-    String topic(SharePlace place) {
+    String topic(SharePartitionId place) {
         return cluster.image()
                 .topic(place.topicId())
                 .map(TopicRegistration::name)
@@ -119,10 +119,10 @@ final class ShareMembership {
         Problems.valueOf(outcome);
     }
 
-    private static List<SharePlace> places(List<TopicPartitions> assigned) {
+    private static List<SharePartitionId> places(List<TopicPartitions> assigned) {
         return assigned.stream()
                 .flatMap(topic ->
-                        topic.partitions().stream().map(partition -> new SharePlace(topic.topicId(), partition)))
+                        topic.partitions().stream().map(partition -> new SharePartitionId(topic.topicId(), partition)))
                 .toList();
     }
 

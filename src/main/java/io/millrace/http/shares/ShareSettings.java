@@ -2,7 +2,7 @@ package io.millrace.http.shares;
 
 import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,14 +25,14 @@ record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTi
         body.text("id"); // Distinguished the proxy instances of a cluster, as for other consumers.
         Optional<String> name = body.text("name");
         name.filter(text -> text.isEmpty() || text.length() > MAX_NAME_CHARS).ifPresent(text -> {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_CONSUMER_CONFIG, "name must be 1 to " + MAX_NAME_CHARS + " characters long.");
         });
         String format = body.text("format").orElse("binary");
         ShareSettings settings = new ShareSettings(
                 name,
                 EmbeddedFormat.find(format.toLowerCase(Locale.ROOT))
-                        .orElseThrow(() -> new RequestRefused(
+                        .orElseThrow(() -> new RequestRejectedException(
                                 ProblemCode.UNPROCESSABLE,
                                 "Unknown format '" + format
                                         + "'. Valid values: json, binary, text, avro, protobuf, jsonschema.")),
@@ -43,7 +43,7 @@ record ShareSettings(Optional<String> name, EmbeddedFormat format, int requestTi
                         .orElse(DEFAULT_RECORDS)
                         .intValue());
         if (body.has("auto.offset.reset") || body.has("isolation.level")) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_CONSUMER_CONFIG,
                     "For share groups, the offset reset policy and the isolation level are group configs. Set"
                             + " share.auto.offset.reset and share.isolation.level with kafka-configs --entity-type groups.");

@@ -1,22 +1,22 @@
 package io.millrace.http.store;
 
-import static io.millrace.http.Needs.onCluster;
+import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.ShelvedTopic;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.SoftDeletedTopic;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.RestoreTopic;
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.TopicId;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.service.metadata.TopicService;
 import io.millrace.tiering.Tiering;
@@ -66,17 +66,18 @@ public final class DeletedTopicResource {
             JsonArray shown = new JsonArray();
             Problems.valueOf(outcome).stream()
                     .filter(shelved -> request.rights()
-                            .have(Right.onTopic(DESCRIBE, shelved.topic().name())))
-                    .sorted(Comparator.<ShelvedTopic, String>comparing(
+                            .have(RoutePermission.onTopic(
+                                    DESCRIBE, shelved.topic().name())))
+                    .sorted(Comparator.<SoftDeletedTopic, String>comparing(
                                     shelved -> shelved.topic().name())
-                            .thenComparing(ShelvedTopic::untilMs, Comparator.reverseOrder()))
+                            .thenComparing(SoftDeletedTopic::untilMs, Comparator.reverseOrder()))
                     .map(this::toJson)
                     .forEach(shown::add);
             return ApiReply.json(new JsonObject().put("topics", shown));
         });
     }
 
-    private JsonObject toJson(ShelvedTopic shelved) {
+    private JsonObject toJson(SoftDeletedTopic shelved) {
         JsonObject shown = stored(shelved.topic()).put("name", shelved.topic().name());
         return shelved.untilMs() == 0
                 ? shown
@@ -89,7 +90,7 @@ public final class DeletedTopicResource {
     private Future<ApiReply> restore(ApiRequest request) {
         Optional<TopicId> id = request.queryParameter("id")
                 .map(text -> TopicId.parse(text)
-                        .orElseThrow(() -> new RequestRefused(
+                        .orElseThrow(() -> new RequestRejectedException(
                                 ProblemCode.UNPROCESSABLE,
                                 "Invalid topic ID '" + text + "'. Use GET /admin/deleted-topics to list the IDs.")));
         RestoreTopic command = new RestoreTopic(request.pathParameter("topic"), id, request.queryParameter("as"));
@@ -119,11 +120,11 @@ public final class DeletedTopicResource {
         return tiering.map(store -> store.missingRecords(topic))
                 .orElseGet(() -> Future.failedFuture("remote.store.bucket is not set on this broker."))
                 .otherwise(failure ->
-                        List.of("Failed to check the remote objects: " + Quoted.inside(failure.getMessage())));
+                        List.of("Failed to check the remote objects: " + EmbeddedMessage.inside(failure.getMessage())));
     }
 
-    private static RequestRefused incomplete(List<String> missing) {
-        return new RequestRefused(
+    private static RequestRejectedException incomplete(List<String> missing) {
+        return new RequestRejectedException(
                 ProblemCode.ILLEGAL_STATE,
                 "The topic was not restored, because not all of its records were found. "
                         + String.join("; ", missing.subList(0, Math.min(MAX_NAMED, missing.size())))
@@ -136,7 +137,7 @@ public final class DeletedTopicResource {
         JsonArray offsets = new JsonArray();
         long records = 0;
         for (int partition = 0; partition < topic.partitions().size(); partition++) {
-            Optional<TierMark> mark =
+            Optional<RemoteLogRange> mark =
                     cluster.image().tier(topic.id(), partition).filter(known -> !known.isEmpty());
             if (mark.isPresent()) {
                 records += mark.get().endOffset() - mark.get().startOffset();

@@ -1,23 +1,23 @@
 package io.millrace.http.store;
 
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.config.RemoteStoreConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Right;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
 import io.millrace.http.bridge.TopicViews;
-import io.millrace.http.cluster.EveryNode;
-import io.millrace.http.cluster.EveryNode.Answers;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.cluster.ScatterGather.Answers;
 import io.millrace.service.metadata.ConfigService;
 import io.millrace.store.s3.RequestCounts;
-import io.millrace.tiering.StoreStanding;
+import io.millrace.tiering.UploadStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -42,13 +42,17 @@ public final class StoredTopicResource {
     private final ClusterView cluster;
     private final TopicViews views;
     private final ConfigService configs;
-    private final Optional<StoreStanding> standing;
-    private final EveryNode nodes;
+    private final Optional<UploadStatus> standing;
+    private final ScatterGather nodes;
     private final int nodeId;
 
     /** @param standing empty on a broker without remote storage */
     public StoredTopicResource(
-            ClusterView cluster, ConfigService configs, Optional<StoreStanding> standing, EveryNode nodes, int nodeId) {
+            ClusterView cluster,
+            ConfigService configs,
+            Optional<UploadStatus> standing,
+            ScatterGather nodes,
+            int nodeId) {
         this.cluster = cluster;
         this.views = new TopicViews(cluster);
         this.configs = configs;
@@ -77,7 +81,7 @@ public final class StoredTopicResource {
         return here;
     }
 
-    private static JsonObject toJson(StoreStanding.Led led) {
+    private static JsonObject toJson(UploadStatus.Led led) {
         OptionalLong dueInMs = led.next().dueInMs();
         return new JsonObject()
                 .put("partition", led.partition())
@@ -90,8 +94,8 @@ public final class StoredTopicResource {
 
     private Future<ApiReply> stored(ApiRequest request) {
         TopicRegistration topic = views.topic(request);
-        boolean toldWhy =
-                request.rights().have(Right.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
+        boolean toldWhy = request.rights()
+                .have(RoutePermission.onCluster(DESCRIBE)); // It reveals the storage endpoint and bucket.
         Future<JsonObject> stored =
                 nodes.askLeadersOf(HERE, request, topic).map(answers -> toJson(topic, answers, toldWhy));
         Optional<RemoteStoreConfig> prices = configs.effective().remoteStore();
@@ -106,7 +110,7 @@ public final class StoredTopicResource {
 
     private JsonArray requestsHere() {
         JsonArray here = new JsonArray();
-        standing.map(StoreStanding::requests).ifPresent(rate -> {
+        standing.map(UploadStatus::requests).ifPresent(rate -> {
             RequestCounts month = rate.perMonth();
             here.add(new JsonObject()
                     .put("writes", month.writes())
@@ -167,15 +171,15 @@ public final class StoredTopicResource {
 
     /** The metadata has this even for a partition without a leader. */
     private JsonObject withStore(TopicRegistration topic, int partition, JsonObject led) {
-        Optional<TierMark> mark = cluster.image().tier(topic.id(), partition);
+        Optional<RemoteLogRange> mark = cluster.image().tier(topic.id(), partition);
         return led.put("partition", partition)
                 .put(
                         "store_end_offset",
                         mark.filter(known -> !known.isEmpty())
-                                .map(TierMark::endOffset)
+                                .map(RemoteLogRange::endOffset)
                                 .orElse(null))
-                .put("store_bytes", mark.map(TierMark::sizeBytes).orElse(0L))
-                .put("store_objects", mark.map(TierMark::segments).orElse(0));
+                .put("store_bytes", mark.map(RemoteLogRange::sizeBytes).orElse(0L))
+                .put("store_objects", mark.map(RemoteLogRange::segments).orElse(0));
     }
 
     private static long sum(List<JsonObject> partitions, String field) {

@@ -1,14 +1,14 @@
 package io.millrace.http.stream;
 
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.common.text.TextStream;
 import io.millrace.common.text.UnreadableTextException;
+import io.millrace.common.text.Utf8Transcoder;
 import io.millrace.http.BodyCharset;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordParser;
 import io.millrace.http.records.RecordProducer;
@@ -35,7 +35,7 @@ final class BulkProduce {
     private final HttpMemory memory;
     private final int maxLineBytes;
     private final LineSplitter splitter;
-    private final TextStream text;
+    private final Utf8Transcoder text;
     private final ArrayDeque<LineGroup> underWay = new ArrayDeque<>();
     private LineGroup gathering = new LineGroup();
     /** Whether any line has produced a result. */
@@ -60,7 +60,7 @@ final class BulkProduce {
         this.memory = memory;
         this.maxLineBytes = maxLineBytes;
         this.splitter = new LineSplitter(maxLineBytes);
-        this.text = TextStream.ofText(BodyCharset.of(request.getHeader("Content-Type")));
+        this.text = Utf8Transcoder.ofText(BodyCharset.of(request.getHeader("Content-Type")));
     }
 
     /** Returns the memory that a stream may hold: its groups and one partial line. */
@@ -105,7 +105,7 @@ final class BulkProduce {
         }
         if (underWay.isEmpty()) {
             send(); // A client that awaits each result before its next line gets it promptly. Under load, groups grow
-                    // instead.
+            // instead.
         }
         pace();
     }
@@ -135,7 +135,7 @@ final class BulkProduce {
         answerable = true;
         try {
             gathering.add(RecordParser.line(bytes, from, length, format, number), length);
-        } catch (RequestRefused refused) {
+        } catch (RequestRejectedException refused) {
             gathering.add(refused.problem());
         }
         if (gathering.isFull()) {

@@ -1,14 +1,14 @@
 package io.millrace.http.stream;
 
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.WRITE;
 
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.records.EmbeddedFormat;
@@ -44,7 +44,7 @@ public final class BulkResource {
         String format = context.queryParams().get("format");
         EmbeddedFormat embedded = format == null ? EmbeddedFormat.JSON : EmbeddedFormat.named(format);
         if (embedded.hasSchema()) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "NDJSON supports only the json, binary and text formats. Send " + format + " records as "
                             + embedded.mediaType() + ".");
@@ -53,9 +53,9 @@ public final class BulkResource {
         memory.requireTaken(reservedBytes);
         HttpServerRequest request = context.request().pause();
         String name = context.pathParam("topic");
-        Rights rights = StreamRoute.rights(context);
+        CallerPermissions callerPermissions = StreamRoute.rights(context);
         Future.succeededFuture()
-                .compose(read -> topics.find(name, () -> rights.requireCreation(name)))
+                .compose(read -> topics.find(name, () -> callerPermissions.requireCreation(name)))
                 .map(Problems::valueOf)
                 .map(topic -> new BulkProduce(request, producer, topic, embedded, memory, maxLineBytes))
                 .onSuccess(stream -> {

@@ -3,8 +3,8 @@ package io.millrace.http.stream;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.consumers.ConsumerCalls;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordTexts;
 import io.vertx.core.Context;
@@ -49,7 +49,7 @@ final class GroupStream {
 
     private final Vertx vertx;
     private final Context context;
-    private final ConsumerCalls consumers;
+    private final InternalConsumerClient consumers;
     private final StreamSink sink;
     private final String groupId;
     private final String topic;
@@ -66,7 +66,7 @@ final class GroupStream {
 
     GroupStream(
             Vertx vertx,
-            ConsumerCalls consumers,
+            InternalConsumerClient consumers,
             StreamSink sink,
             String groupId,
             String topic,
@@ -175,10 +175,10 @@ final class GroupStream {
         int code = problem.getInteger("error_code");
         for (ProblemCode known : ProblemCode.values()) {
             if (known.code() == code) {
-                return Future.failedFuture(new RequestRefused(known, problem.getString("detail")));
+                return Future.failedFuture(new RequestRejectedException(known, problem.getString("detail")));
             }
         }
-        return Future.failedFuture(new RequestRefused(ProblemCode.INTERNAL, problem.getString("detail")));
+        return Future.failedFuture(new RequestRejectedException(ProblemCode.INTERNAL, problem.getString("detail")));
     }
 
     private void joinAgain(Throwable failure) {
@@ -197,7 +197,7 @@ final class GroupStream {
 
     /** Returns the error code of a rejection, or 0 for any other failure. */
     private static int codeOf(Throwable failure) {
-        return failure instanceof RequestRefused refused
+        return failure instanceof RequestRejectedException refused
                 ? refused.problem().code().code()
                 : 0;
     }
@@ -228,7 +228,7 @@ final class GroupStream {
         }
         if (!backlog.take(found.length())) {
             // None of it is committed, so the group reads it again.
-            return Future.failedFuture(new RequestRefused(
+            return Future.failedFuture(new RequestRejectedException(
                     ProblemCode.RETRIABLE, "Slow streams are using a fifth of http.max.buffered.bytes."));
         }
         Future<Void> sent = Future.succeededFuture();

@@ -4,9 +4,9 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.QueryParameters;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.http.cluster.TopicPlace;
 import io.millrace.service.data.FetchIsolation;
 import io.millrace.service.data.PartitionRef;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resumed the positions of an earlier stream by partition; empty for a new stream
  */
-record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPlace from) {
+record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, OffsetSelector from) {
     private static final int ALL = -1;
     private static final Pattern OFFSET = Pattern.compile("\\d+");
 
@@ -41,12 +41,12 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPl
     }
 
     /** A bare number is an offset. The {@code timestamp} parameter is a separate way to give a time. */
-    private static TopicPlace from(MultiMap query) {
+    private static OffsetSelector from(MultiMap query) {
         if (query.contains("timestamp")) {
-            return TopicPlace.read("timestamp", "timestamp:" + query.get("timestamp"));
+            return OffsetSelector.read("timestamp", "timestamp:" + query.get("timestamp"));
         }
         String from = query.contains("from") ? query.get("from") : "latest";
-        return TopicPlace.read("from", OFFSET.matcher(from).matches() ? "offset:" + from : from);
+        return OffsetSelector.read("from", OFFSET.matcher(from).matches() ? "offset:" + from : from);
     }
 
     /** Formats an event ID: the comma-separated {@code partition:offset} of each partition's next record. */
@@ -62,7 +62,7 @@ record StreamStart(Map<Integer, Long> resumed, List<Integer> partitions, TopicPl
         for (String part : id.split(",", -1)) {
             String[] pair = part.split(":", -1);
             if (pair.length != 2) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER, "Last-Event-ID '" + id + "' is not a valid stream event ID.");
             }
             positions.put(

@@ -1,19 +1,19 @@
 package io.millrace.http.stream;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.cluster.ReadPartition;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.decoding.RecordReading;
-import io.millrace.http.decoding.SchemaNeeded;
-import io.millrace.http.records.BatchUnpacking;
+import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.http.decoding.SchemaNotLoadedException;
 import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordWriter;
 import io.millrace.service.data.FetchCommand;
@@ -50,7 +50,7 @@ final class TopicStream {
     private final RoutedReads reads;
     private final StreamSink sink;
     private final RecordWriter writer;
-    private final RecordReading records;
+    private final RecordFormatConverter records;
     private final Map<Integer, Long> positions = new LinkedHashMap<>();
     private final Backlog backlog;
     private final HttpMemory memory;
@@ -77,7 +77,7 @@ final class TopicStream {
             RoutedReads reads,
             StreamSink sink,
             EmbeddedFormat format,
-            RecordReading records,
+            RecordFormatConverter records,
             HttpMemory memory) {
         this.records = records;
         this.backlog = new Backlog(memory);
@@ -163,7 +163,7 @@ final class TopicStream {
         sink.fail("The stream failed with an internal error. See the broker log for details.");
     }
 
-    private void take(List<PartitionRead> wanted, List<Outcome<ReadPartition>> outcomes) {
+    private void take(List<PartitionRead> wanted, List<Outcome<InMemoryFetchResult>> outcomes) {
         if (ended) {
             return;
         }
@@ -172,17 +172,17 @@ final class TopicStream {
         stopped = false;
         try {
             for (int index = 0; index < wanted.size() && !stopped; index++) {
-                if (outcomes.get(index) instanceof Outcome.Done<ReadPartition> done) {
+                if (outcomes.get(index) instanceof Outcome.Done<InMemoryFetchResult> done) {
                     sent |= send(wanted.get(index), done.value());
                 } else {
                     refused = true;
                     giveUpIfHopeless(outcomes.get(index));
                 }
             }
-        } catch (RequestRefused unreadable) {
+        } catch (RequestRejectedException unreadable) {
             sink.fail(unreadable.problem().detail());
             return;
-        } catch (SchemaNeeded needed) {
+        } catch (SchemaNotLoadedException needed) {
             records.fetch(needed).onComplete(fetched -> read());
             return;
         }
@@ -196,8 +196,9 @@ final class TopicStream {
         }
     }
 
-    private boolean send(PartitionRead read, ReadPartition found) {
-        BatchUnpacking unpacking = new BatchUnpacking(topic.name(), read.partition(), read.offset(), found);
+    private boolean send(PartitionRead read, InMemoryFetchResult found) {
+        FetchedRecordExtractor unpacking =
+                new FetchedRecordExtractor(topic.name(), read.partition(), read.offset(), found);
         unpacking.forEach(this::send);
         boolean moved = unpacking.nextOffset() != read.offset();
         if (stopped) {
@@ -221,13 +222,13 @@ final class TopicStream {
         return true;
     }
 
-    private void giveUpIfHopeless(Outcome<ReadPartition> outcome) {
-        Refusal refusal = ((Outcome.Refused<ReadPartition>) outcome).refusal();
-        Problem problem = Problems.of(refusal);
-        if (refusal.reason() == Refusal.Reason.RECORDS_UNREADABLE
+    private void giveUpIfHopeless(Outcome<InMemoryFetchResult> outcome) {
+        OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).refusal();
+        Problem problem = Problems.of(operationError);
+        if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE
                 || problem.code() == ProblemCode.TOPIC_NOT_FOUND
                 || problem.code() == ProblemCode.OFFSET_OUT_OF_RANGE) {
-            throw new RequestRefused(problem);
+            throw new RequestRejectedException(problem);
         }
     }
 }

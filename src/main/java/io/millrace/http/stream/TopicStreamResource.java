@@ -1,23 +1,23 @@
 package io.millrace.http.stream;
 
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.READ;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
-import io.millrace.http.Right;
-import io.millrace.http.Rights;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
 import io.millrace.http.RouteTable;
-import io.millrace.http.SocketEnd;
 import io.millrace.http.StreamRoute;
+import io.millrace.http.WebSocketCloser;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
-import io.millrace.http.consumers.ConsumerCalls;
-import io.millrace.http.decoding.RecordReading;
+import io.millrace.http.consumers.InternalConsumerClient;
+import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.service.schema.SchemaLookup;
 import io.vertx.core.MultiMap;
@@ -50,7 +50,7 @@ public final class TopicStreamResource {
     private final ClusterView cluster;
     private final RoutedReads reads;
     private final RoutedOffsets offsets;
-    private final ConsumerCalls consumers;
+    private final InternalConsumerClient consumers;
     private final SchemaLookup schemas;
     private final HttpMemory memory;
 
@@ -59,7 +59,7 @@ public final class TopicStreamResource {
             ClusterView cluster,
             RoutedReads reads,
             RoutedOffsets offsets,
-            ConsumerCalls consumers,
+            InternalConsumerClient consumers,
             SchemaLookup schemas,
             HttpMemory memory) {
         this.schemas = schemas;
@@ -84,8 +84,9 @@ public final class TopicStreamResource {
                 "group");
     }
 
-    private static List<Right> ofGroup(Map<String, String> path, Map<String, String> query) {
-        return group(query::get).map(name -> Right.onGroup(READ, name)).stream().toList();
+    private static List<RoutePermission> ofGroup(Map<String, String> path, Map<String, String> query) {
+        return group(query::get).map(name -> RoutePermission.onGroup(READ, name)).stream()
+                .toList();
     }
 
     /** Returns the group that a stream consumes for, if any. Shared by authorization and the stream. */
@@ -109,7 +110,7 @@ public final class TopicStreamResource {
         if (group.isEmpty()) {
             StreamStart start =
                     StreamStart.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
-            follow = sink -> follow(topic, start, sink, new RecordReading(seen, embedded), embedded, heapBytes);
+            follow = sink -> follow(topic, start, sink, new RecordFormatConverter(seen, embedded), embedded, heapBytes);
         } else {
             String from = beginning(context.queryParams());
             follow = sink -> share(
@@ -126,14 +127,15 @@ public final class TopicStreamResource {
                     heapBytes);
         }
         if (!memory.state().admits(heapBytes)) {
-            throw new RequestRefused(ProblemCode.OUT_OF_MEMORY, memory.state().reject("open a stream"));
+            throw new RequestRejectedException(
+                    ProblemCode.OUT_OF_MEMORY, memory.state().reject("open a stream"));
         }
         memory.state().add(heapBytes);
         if ("websocket".equalsIgnoreCase(context.request().getHeader("Upgrade"))) {
             context.request()
                     .toWebSocket()
                     .onSuccess(socket -> {
-                        SocketEnd end = new SocketEnd(socket);
+                        WebSocketCloser end = new WebSocketCloser(socket);
                         context.put(StreamRoute.SOCKET, end);
                         follow.accept(new WebSocketSink(socket, end));
                     })
@@ -150,7 +152,7 @@ public final class TopicStreamResource {
     private static String beginning(MultiMap query) {
         for (String other : List.of("timestamp", "partition")) {
             if (query.contains(other)) {
-                throw new RequestRefused(
+                throw new RequestRejectedException(
                         ProblemCode.BAD_PARAMETER,
                         "A stream with a group resumes from the group's committed offsets. Remove " + other
                                 + " from the request.");
@@ -158,7 +160,7 @@ public final class TopicStreamResource {
         }
         String from = query.get("from");
         if (from != null && !from.equals("earliest") && !from.equals("latest")) {
-            throw new RequestRefused(
+            throw new RequestRejectedException(
                     ProblemCode.BAD_PARAMETER,
                     "from=" + from + " must be earliest or latest when a group is specified.");
         }
@@ -178,7 +180,7 @@ public final class TopicStreamResource {
             TopicRegistration topic,
             StreamStart start,
             StreamSink sink,
-            RecordReading reading,
+            RecordFormatConverter reading,
             EmbeddedFormat format,
             long heapBytes) {
         TopicStream stream = new TopicStream(vertx, topic, reads, sink, format, reading, memory);
@@ -193,11 +195,11 @@ public final class TopicStreamResource {
         });
     }
 
-    private TopicRegistration topic(String name, Rights rights) {
+    private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
         return cluster.image()
-                .seenBy(rights.access())
+                .seenBy(callerPermissions.access())
                 .topic(name)
-                .orElseThrow(() -> new RequestRefused(
+                .orElseThrow(() -> new RequestRejectedException(
                         ProblemCode.TOPIC_NOT_FOUND,
                         "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
     }

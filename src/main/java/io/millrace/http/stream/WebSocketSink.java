@@ -1,6 +1,6 @@
 package io.millrace.http.stream;
 
-import io.millrace.http.SocketEnd;
+import io.millrace.http.WebSocketCloser;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
@@ -9,9 +9,9 @@ import io.vertx.core.json.JsonObject;
 /** Sends records as WebSocket messages: {@code {"id": ..., "record": ...}}. Owned by the connection's event loop. */
 final class WebSocketSink implements StreamSink {
     private final ServerWebSocket socket;
-    private final SocketEnd end;
+    private final WebSocketCloser end;
 
-    WebSocketSink(ServerWebSocket socket, SocketEnd end) {
+    WebSocketSink(ServerWebSocket socket, WebSocketCloser end) {
         this.socket = socket;
         this.end = end;
     }
@@ -29,7 +29,7 @@ final class WebSocketSink implements StreamSink {
 
     @Override
     public void fail(String reason) {
-        end.close(SocketEnd.BROKEN, reason);
+        end.close(WebSocketCloser.BROKEN, reason);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.millrace.net.member;
 
 import io.millrace.net.GuardedTransport;
-import io.millrace.net.HttpsDoor;
+import io.millrace.net.HttpsAcceptor;
 import io.millrace.net.memory.ConnectionCapacity;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.security.tls.SocketPurpose;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -32,7 +32,7 @@ public final class MemberTransport extends GuardedTransport {
 
     @Override
     protected void prepare(TcpConfig options, Bootstrap client) {
-        client.attr(BETWEEN_NODES, HttpsDoor.isFor(SocketUse.BETWEEN_NODES, options));
+        client.attr(BETWEEN_NODES, HttpsAcceptor.isFor(SocketPurpose.BETWEEN_NODES, options));
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class MemberTransport extends GuardedTransport {
     @Override
     protected void prepare(TcpConfig options, ServerBootstrap server) {
         super.prepare(options, server);
-        if (HttpsDoor.isFor(SocketUse.BETWEEN_NODES, options)) {
+        if (HttpsAcceptor.isFor(SocketPurpose.BETWEEN_NODES, options)) {
             server.handler(new Accepting(sockets));
         }
     }

@@ -1,8 +1,8 @@
 package io.millrace.net.mirror;
 
-import io.millrace.cluster.controller.SeenTerm;
+import io.millrace.cluster.controller.SourceLeaderEpoch;
 import io.millrace.common.TopicPartition;
-import io.millrace.mirror.LogTip;
+import io.millrace.mirror.LogEndAndEpoch;
 import io.millrace.mirror.MirrorSource;
 import io.millrace.mirror.MirrorSource.FoundGroup;
 import io.millrace.mirror.MirrorSource.FoundPosition;
@@ -11,7 +11,7 @@ import io.millrace.mirror.MirroredPartition;
 import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.RecordChecksum;
 import io.millrace.quota.QuotaChange;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -35,7 +35,7 @@ final class KafkaSource implements MirrorSource {
     private final String name;
     private final AtomicBoolean started = new AtomicBoolean();
 
-    KafkaSource(Vertx vertx, SourceSettings settings, Consumer<SeenTerm> terms) {
+    KafkaSource(Vertx vertx, SourceSettings settings, Consumer<SourceLeaderEpoch> terms) {
         this.admin = new SourceAdmin(vertx, settings);
         this.groups = new SourceGroups(admin, settings.link().address());
         this.stream = new SourceStream(settings, terms);
@@ -83,7 +83,7 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<List<AccessRule>> rules() {
+    public Future<List<AclEntry>> rules() {
         return admin.rules();
     }
 
@@ -134,7 +134,7 @@ final class KafkaSource implements MirrorSource {
     }
 
     @Override
-    public Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogTip> here) {
+    public Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here) {
         return admin.sharedEnds(here);
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.net.mirror;
 
 import io.millrace.cluster.MirrorLink;
-import io.millrace.cluster.controller.SeenTerm;
+import io.millrace.cluster.controller.SourceLeaderEpoch;
 import io.millrace.mirror.MirrorSource;
 import io.millrace.mirror.MirrorSources;
 import io.vertx.core.Vertx;
@@ -27,7 +27,7 @@ public final class KafkaSources implements MirrorSources {
     }
 
     @Override
-    public MirrorSource open(MirrorLink link, Consumer<SeenTerm> terms) {
+    public MirrorSource open(MirrorLink link, Consumer<SourceLeaderEpoch> terms) {
         SourceSettings known = new SourceSettings(link, settings);
         try {
             new AdminClientConfig(known.ofLink());

@@ -4,13 +4,13 @@ import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.mirror.LogTip;
+import io.millrace.mirror.LogEndAndEpoch;
 import io.millrace.mirror.MirrorSource.FoundTopic;
 import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.mirror.compare.RecordChecksum;
 import io.millrace.mirror.compare.SourceTopicIds;
 import io.millrace.quota.QuotaChange;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -324,11 +324,12 @@ final class SourceAdmin {
         });
     }
 
-    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogTip> here) {
-        Map<org.apache.kafka.common.TopicPartition, LogTip> tips = new HashMap<>();
+    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here) {
+        Map<org.apache.kafka.common.TopicPartition, LogEndAndEpoch> tips = new HashMap<>();
         here.forEach((partition, tip) -> tips.put(theirs(partition), tip));
         return listOffsets(here.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
-                .compose(there -> vertx.executeBlocking(() -> SharedEnds.find(settings.read(), tips, there), false)
+                .compose(there -> vertx.executeBlocking(
+                                () -> LogDivergenceFinder.find(settings.read(), tips, there), false)
                         .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown))))
                 .map(found -> {
                     Map<TopicPartition, Long> shared = new HashMap<>();
@@ -353,10 +354,10 @@ final class SourceAdmin {
                 .otherwise(List.of()); // Needs an additional permission, and Kafka 2.7.
     }
 
-    Future<List<AccessRule>> rules() {
+    Future<List<AclEntry>> rules() {
         return ask(admin -> admin.describeAcls(AclBindingFilter.ANY).values(), "DESCRIBE on the cluster")
                 .map(bindings -> bindings.stream()
-                        .flatMap(binding -> SourceRules.of(binding).stream())
+                        .flatMap(binding -> SourceAclConverter.of(binding).stream())
                         .toList());
     }
 
@@ -366,7 +367,7 @@ final class SourceAdmin {
                                 .entities(),
                         "DESCRIBE_CONFIGS on the cluster")
                 .map(found -> found.entrySet().stream()
-                        .map(quota -> SourceRules.quota(quota.getKey(), quota.getValue()))
+                        .map(quota -> SourceAclConverter.quota(quota.getKey(), quota.getValue()))
                         .filter(change -> change.complaint().isEmpty())
                         .toList());
     }

@@ -1,7 +1,7 @@
 package io.millrace.net.mirror;
 
-import io.millrace.common.Quoted;
-import io.millrace.mirror.SourceTrouble;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.mirror.MirrorSourceException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
@@ -53,8 +53,8 @@ final class SourceErrors {
         return cause;
     }
 
-    static SourceTrouble trouble(String address, Throwable thrown) {
-        return new SourceTrouble(sentence(address, cause(thrown)), thrown);
+    static MirrorSourceException trouble(String address, Throwable thrown) {
+        return new MirrorSourceException(sentence(address, cause(thrown)), thrown);
     }
 
     /**
@@ -63,14 +63,14 @@ final class SourceErrors {
      * @param right the permission that the link's user needs; empty if the source's error names it
      * @param answered whether the source has ever responded
      */
-    static SourceTrouble trouble(String address, Throwable thrown, String right, boolean answered) {
+    static MirrorSourceException trouble(String address, Throwable thrown, String right, boolean answered) {
         Throwable cause = cause(thrown);
         if (cause instanceof ClusterAuthorizationException && !right.isEmpty()) {
-            return new SourceTrouble(
+            return new MirrorSourceException(
                     "The source at %s denied the request. The link's user needs %s.".formatted(address, right), thrown);
         }
         if (cause instanceof TimeoutException && answered) {
-            return new SourceTrouble(
+            return new MirrorSourceException(
                     ("The source at %s stopped responding. Either the cluster is down, or one of its brokers is"
                                     + " down and no other broker has taken over yet.")
                             .formatted(address),
@@ -82,15 +82,16 @@ final class SourceErrors {
     static String sentence(String address, Throwable cause) {
         if (cause instanceof SslAuthenticationException) {
             return "TLS handshake with the source at %s failed: %s Check the link's ssl.truststore.* settings."
-                    .formatted(address, Quoted.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
         }
         if (cause instanceof AuthenticationException) {
             return ("Authentication with the source at %s failed: %s Check the credentials in the link's"
                             + " sasl.jaas.config.")
-                    .formatted(address, Quoted.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
         }
         if (cause instanceof AuthorizationException) {
-            return "The source at %s denied the request: %s".formatted(address, Quoted.ended(cause.getMessage()));
+            return "The source at %s denied the request: %s"
+                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
         }
         if (cause instanceof SecurityDisabledException) {
             return "The source at %s has no authorizer, so it has no ACLs. Disable ACL mirroring for this link."
@@ -98,7 +99,7 @@ final class SourceErrors {
         }
         if (cause instanceof UnsupportedVersionException) {
             return "The source at %s runs an unsupported version: %s"
-                    .formatted(address, Quoted.ended(cause.getMessage()));
+                    .formatted(address, EmbeddedMessage.ended(cause.getMessage()));
         }
         if (String.valueOf(cause.getMessage()).contains(UNREADABLE_LOGIN)) {
             return "The link's sasl.jaas.config cannot be parsed. Expected:"
@@ -106,13 +107,13 @@ final class SourceErrors {
                     + " password=\"…\"; Escape each quote and backslash in the password with a backslash.";
         }
         if (cause instanceof ConfigException) {
-            return "Invalid link configuration: " + Quoted.ended(cause.getMessage());
+            return "Invalid link configuration: " + EmbeddedMessage.ended(cause.getMessage());
         }
         if (cause instanceof TimeoutException || cause instanceof DisconnectException) {
             return ("No Kafka broker responded at %s. Check that the source is running and reachable from this"
                             + " broker, and whether its listener requires TLS or SASL.")
                     .formatted(address);
         }
-        return "A request to the source at %s failed: %s".formatted(address, Quoted.ended(cause.getMessage()));
+        return "A request to the source at %s failed: %s".formatted(address, EmbeddedMessage.ended(cause.getMessage()));
     }
 }

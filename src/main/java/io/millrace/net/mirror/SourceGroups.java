@@ -4,7 +4,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.mirror.MirrorSource.FoundGroup;
 import io.millrace.mirror.MirrorSource.FoundPosition;
 import io.millrace.mirror.MirrorSource.PerGroup;
-import io.millrace.mirror.compare.WayBackGroup;
+import io.millrace.mirror.compare.FailbackProgressGroup;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +49,7 @@ final class SourceGroups {
     private Future<List<GroupListing>> listings() {
         return admin.ask(client -> client.listGroups().all())
                 .map(groups -> groups.stream()
-                        .filter(group -> !group.groupId().equals(WayBackGroup.ID))
+                        .filter(group -> !group.groupId().equals(FailbackProgressGroup.ID))
                         .toList());
     }
 
@@ -74,8 +74,8 @@ final class SourceGroups {
     }
 
     Future<Map<TopicPartition, FoundPosition>> wayBackProgress() {
-        return committed(List.of(WayBackGroup.ID), true)
-                .compose(results -> Objects.requireNonNull(results.get(WayBackGroup.ID))
+        return committed(List.of(FailbackProgressGroup.ID), true)
+                .compose(results -> Objects.requireNonNull(results.get(FailbackProgressGroup.ID))
                         .recover(failure -> {
                             Throwable cause = SourceErrors.cause(failure);
                             return cause instanceof GroupAuthorizationException

@@ -91,7 +91,7 @@ final class SourceLeaders {
     }
 
     /** Sends a metadata request to one of the brokers if a refresh is due. */
-    void ask(NetworkClient network, Collection<FollowedMirror> mirrors, long nowMs) {
+    void ask(NetworkClient network, Collection<MirrorFetchState> mirrors, long nowMs) {
         long sinceMs = nowMs - askedMs;
         if (underWay || mirrors.isEmpty() || sinceMs < (wanted ? LEAST_INTERVAL_MS : INTERVAL_MS)) {
             return;
@@ -115,7 +115,7 @@ final class SourceLeaders {
             return;
         }
         List<String> topics =
-                mirrors.stream().map(FollowedMirror::topic).distinct().toList();
+                mirrors.stream().map(MirrorFetchState::topic).distinct().toList();
         underWay = true;
         wanted = false;
         askedMs = nowMs;
@@ -130,7 +130,7 @@ final class SourceLeaders {
                 nowMs);
     }
 
-    private void answered(Collection<FollowedMirror> mirrors, ClientResponse response) {
+    private void answered(Collection<MirrorFetchState> mirrors, ClientResponse response) {
         underWay = false;
         if (!response.hasResponse()) {
             turn++;
@@ -145,7 +145,7 @@ final class SourceLeaders {
         metadata.data().topics().forEach(topic -> topics.put(topic.name(), topic));
         ids = metadata.data().topics().stream()
                 .allMatch(topic -> topic.errorCode() != 0 || !topic.topicId().equals(Uuid.ZERO_UUID));
-        for (FollowedMirror mirror : mirrors) {
+        for (MirrorFetchState mirror : mirrors) {
             MetadataResponseData.MetadataResponseTopic topic = topics.get(mirror.topic());
             if (topic != null) {
                 take(mirror, topic);
@@ -154,7 +154,7 @@ final class SourceLeaders {
         onNews.run();
     }
 
-    private void take(FollowedMirror mirror, MetadataResponseData.MetadataResponseTopic topic) {
+    private void take(MirrorFetchState mirror, MetadataResponseData.MetadataResponseTopic topic) {
         Errors error = Errors.forCode(topic.errorCode());
         TopicId id = new TopicId(
                 topic.topicId().getMostSignificantBits(), topic.topicId().getLeastSignificantBits());

@@ -2,9 +2,9 @@ package io.millrace.net.mirror;
 
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.MirrorOptions;
-import io.millrace.cluster.controller.SeenTerm;
+import io.millrace.cluster.controller.SourceLeaderEpoch;
 import io.millrace.mirror.MirroredPartition;
-import io.millrace.net.mirror.SourceQuestions.Asked;
+import io.millrace.net.mirror.SourceFetchSender.Asked;
 import io.millrace.replica.FetchPoint;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,19 +60,19 @@ final class SourceStream implements Runnable {
 
     private final MirrorLink link;
     private final SourceSettings settings;
-    private final Consumer<SeenTerm> terms;
+    private final Consumer<SourceLeaderEpoch> terms;
     private final Time time = Time.SYSTEM;
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
-    private final Map<MirroredPartition, FollowedMirror> followed = new LinkedHashMap<>();
-    private final Map<Integer, List<SourceLane>> lanes = new HashMap<>();
+    private final Map<MirroredPartition, MirrorFetchState> followed = new LinkedHashMap<>();
+    private final Map<Integer, List<SourceConnection>> lanes = new HashMap<>();
     private final ApiVersions versions = new ApiVersions();
     private final long budgetBytes =
             Math.max(LEAST_BUDGET_BYTES, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
     private final FetchThrottle throttle = new FetchThrottle();
     private final SourceLeaders leaders;
-    private final SourceAnswers answers;
-    private final SourceQuestions questions;
-    private final SideFetches aside;
+    private final SourceResponseHandler answers;
+    private final SourceFetchSender questions;
+    private final ParallelFetcher aside;
 
     private volatile @Nullable NetworkClient client;
     private volatile boolean closed;
@@ -81,14 +81,14 @@ final class SourceStream implements Runnable {
 
     private record Limit(boolean paused, long maxBytesPerSecond) {}
 
-    SourceStream(SourceSettings settings, Consumer<SeenTerm> terms) {
+    SourceStream(SourceSettings settings, Consumer<SourceLeaderEpoch> terms) {
         this.link = settings.link();
         this.settings = settings;
         this.terms = terms;
         this.leaders = new SourceLeaders(link, this::onLeaders, this::onUnreachable);
-        this.answers = new SourceAnswers(link, leaders, time, this::tell);
-        this.questions = new SourceQuestions(versions, leaders);
-        this.aside = new SideFetches(questions, answers, leaders, this::leftBytes, time);
+        this.answers = new SourceResponseHandler(link, leaders, time, this::tell);
+        this.questions = new SourceFetchSender(versions, leaders);
+        this.aside = new ParallelFetcher(questions, answers, leaders, this::leftBytes, time);
     }
 
     /** Runs a task on the stream's thread. Can be called from any thread. */
@@ -102,14 +102,14 @@ final class SourceStream implements Runnable {
 
     void follow(MirroredPartition partition) {
         tell(() -> {
-            followed.put(partition, new FollowedMirror(partition));
+            followed.put(partition, new MirrorFetchState(partition));
             leaders.look();
         });
     }
 
     void leave(MirroredPartition partition) {
         tell(() -> {
-            FollowedMirror left = followed.remove(partition);
+            MirrorFetchState left = followed.remove(partition);
             if (left != null) {
                 left.next(null);
             }
@@ -154,7 +154,7 @@ final class SourceStream implements Runnable {
             mirror.asked(false);
             mirror.restUntil(0);
         });
-        long until = time.milliseconds() + SourceAnswers.TROUBLE_REST_MS;
+        long until = time.milliseconds() + SourceResponseHandler.TROUBLE_REST_MS;
         while (!closed && time.milliseconds() < until) {
             happen();
             time.sleep(POLL_MS);
@@ -174,7 +174,7 @@ final class SourceStream implements Runnable {
                 versions,
                 time,
                 1,
-                SourceQuestions.TIMEOUT_MS,
+                SourceFetchSender.TIMEOUT_MS,
                 null,
                 nodes,
                 new DefaultHostResolver(),
@@ -195,8 +195,8 @@ final class SourceStream implements Runnable {
         throttle.set(limit.paused(), limit.maxBytesPerSecond());
         leaders.ask(network, followed.values(), nowMs);
         followed.values().stream().filter(mirror -> mirror.isLost(nowMs)).forEach(this::locate);
-        Map<Integer, List<FollowedMirror>> ready = new HashMap<>();
-        for (FollowedMirror mirror : followed.values()) {
+        Map<Integer, List<MirrorFetchState>> ready = new HashMap<>();
+        for (MirrorFetchState mirror : followed.values()) {
             if (throttle.allowsRequest(nowMs) && mirror.isReady(nowMs) && isInTerm(mirror, nowMs)) {
                 ready.computeIfAbsent(mirror.broker(), broker -> new ArrayList<>())
                         .add(mirror);
@@ -206,7 +206,7 @@ final class SourceStream implements Runnable {
         network.poll(POLL_MS, nowMs);
     }
 
-    private void locate(FollowedMirror mirror) {
+    private void locate(MirrorFetchState mirror) {
         mirror.asked(true);
         mirror.partition()
                 .locate(point -> tell(() -> {
@@ -219,12 +219,12 @@ final class SourceStream implements Runnable {
     }
 
     /** Records of a leader epoch are fetched only once the local partition has reached that epoch. */
-    private boolean isInTerm(FollowedMirror mirror, long nowMs) {
+    private boolean isInTerm(MirrorFetchState mirror, long nowMs) {
         FetchPoint next = mirror.next();
         if (next == null || next.leaderEpoch() >= mirror.sourceEpoch()) {
             return next != null;
         }
-        terms.accept(new SeenTerm(
+        terms.accept(new SourceLeaderEpoch(
                 mirror.partition().topicId(),
                 mirror.partition().topicPartition().partition(),
                 mirror.sourceEpoch()));
@@ -234,17 +234,17 @@ final class SourceStream implements Runnable {
 
     // ---- fetching
 
-    private void fetch(NetworkClient network, int broker, List<FollowedMirror> mirrors, long nowMs) {
-        List<SourceLane> ofBroker = lanes.computeIfAbsent(broker, this::lanesTo);
+    private void fetch(NetworkClient network, int broker, List<MirrorFetchState> mirrors, long nowMs) {
+        List<SourceConnection> ofBroker = lanes.computeIfAbsent(broker, this::lanesTo);
         if (ofBroker.isEmpty()) {
             lanes.remove(broker);
             leaders.look();
             return;
         }
-        Map<SourceLane, List<FollowedMirror>> byLane = new LinkedHashMap<>();
-        mirrors.sort(Comparator.comparingLong(FollowedMirror::served));
-        for (FollowedMirror mirror : mirrors) {
-            SourceLane lane = ofBroker.get(
+        Map<SourceConnection, List<MirrorFetchState>> byLane = new LinkedHashMap<>();
+        mirrors.sort(Comparator.comparingLong(MirrorFetchState::served));
+        for (MirrorFetchState mirror : mirrors) {
+            SourceConnection lane = ofBroker.get(
                     Math.floorMod(mirror.partition().topicPartition().hashCode(), LANES));
             if (throttle.isThrottled()) {
                 mirror.plainUntil(nowMs + POLL_MS); // Parallel fetches would only exceed the throttle.
@@ -277,11 +277,11 @@ final class SourceStream implements Runnable {
         });
     }
 
-    private List<SourceLane> lanesTo(int broker) {
+    private List<SourceConnection> lanesTo(int broker) {
         Node node = leaders.node(broker);
-        List<SourceLane> made = new ArrayList<>(LANES + SIDE_LANES);
+        List<SourceConnection> made = new ArrayList<>(LANES + SIDE_LANES);
         for (int lane = 0; node != null && lane < LANES + SIDE_LANES; lane++) {
-            made.add(new SourceLane(broker, new Node(nextNode++, node.host(), node.port())));
+            made.add(new SourceConnection(broker, new Node(nextNode++, node.host(), node.port())));
         }
         return made;
     }
@@ -295,17 +295,17 @@ final class SourceStream implements Runnable {
                 - here
                 - lanes.values().stream()
                         .flatMap(List::stream)
-                        .mapToLong(SourceLane::askedBytes)
+                        .mapToLong(SourceConnection::askedBytes)
                         .sum();
     }
 
-    private void send(NetworkClient network, SourceLane lane, List<FollowedMirror> mirrors, long nowMs) {
+    private void send(NetworkClient network, SourceConnection lane, List<MirrorFetchState> mirrors, long nowMs) {
         int maxBytes = (int) Math.min(lane.wantedBytes(), leftBytes());
         if (maxBytes < LEAST_BYTES) {
             return; // Wait until some records have been appended.
         }
         List<Asked> wanted = new ArrayList<>(mirrors.size());
-        for (FollowedMirror mirror : mirrors) {
+        for (MirrorFetchState mirror : mirrors) {
             FetchPoint point = mirror.next();
             if (point != null) {
                 wanted.add(new Asked(mirror, point));
@@ -322,7 +322,7 @@ final class SourceStream implements Runnable {
 
     private void answered(
             NetworkClient network,
-            SourceLane lane,
+            SourceConnection lane,
             List<Asked> wanted,
             ClientResponse response,
             Map<Asked, FetchResponseData.PartitionData> found) {
@@ -367,7 +367,7 @@ final class SourceStream implements Runnable {
         onUnreachable(why, List.copyOf(followed.values()));
     }
 
-    private void onUnreachable(String why, List<FollowedMirror> mirrors) {
+    private void onUnreachable(String why, List<MirrorFetchState> mirrors) {
         mirrors.forEach(mirror -> mirror.partition().stalls(why));
     }
 }

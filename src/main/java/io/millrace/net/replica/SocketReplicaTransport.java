@@ -2,12 +2,12 @@ package io.millrace.net.replica;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Invariants;
-import io.millrace.common.SocketReasons;
+import io.millrace.common.SocketErrorMessages;
 import io.millrace.protocol.FrameAssembler;
 import io.millrace.replication.OutgoingMessage;
 import io.millrace.replication.ReceivedMessage;
 import io.millrace.replication.ReplicaTransport;
-import io.millrace.security.tls.SocketUse;
+import io.millrace.security.tls.SocketPurpose;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.vertx.core.Future;
@@ -47,7 +47,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     private @Nullable Long timerId;
 
     private @Nullable NetClient client;
-    private Optional<ReplicaDoor> door = Optional.empty();
+    private Optional<ReplicaServer> door = Optional.empty();
 
     /** Creates a broker's transport. No socket is opened until first use. */
     public SocketReplicaTransport(Vertx vertx, Clock clock, int nodeId, ReplicaSocketOptions options) {
@@ -81,19 +81,19 @@ public final class SocketReplicaTransport implements ReplicaTransport {
         ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
         vertx.eventBus()
                 .<JsonObject>request(
-                        ReplicaDoor.busAddress(toNodeId),
+                        ReplicaServer.busAddress(toNodeId),
                         new JsonObject(),
                         new DeliveryOptions().setSendTimeout(CONNECT_TIMEOUT_MS))
                 .compose(reply -> open(reply.body(), context, link))
-                .onFailure(failure -> link.end(
-                        new IOException("cannot connect to broker " + toNodeId + ": " + SocketReasons.of(failure))));
+                .onFailure(failure -> link.end(new IOException(
+                        "cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.of(failure))));
     }
 
     private Future<?> open(JsonObject place, ContextInternal context, ReplicaLink link) {
-        ByteBuffer token = ByteBuffer.wrap(place.getBinary(ReplicaDoor.TOKEN));
-        int port = place.getInteger(ReplicaDoor.PORT);
-        String host = place.getString(ReplicaDoor.HOST);
-        if (place.getBoolean(ReplicaDoor.TLS, false)) {
+        ByteBuffer token = ByteBuffer.wrap(place.getBinary(ReplicaServer.TOKEN));
+        int port = place.getInteger(ReplicaServer.PORT);
+        String host = place.getString(ReplicaServer.HOST);
+        if (place.getBoolean(ReplicaServer.TLS, false)) {
             options.sockets().ifPresent(sockets -> sockets.isSecured(host, port));
         }
         return client().connect(port, host)
@@ -107,7 +107,7 @@ public final class SocketReplicaTransport implements ReplicaTransport {
         if (client == null) {
             NetClientOptions sockets =
                     new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
-            sockets.setTcpUserTimeout(SocketUse.BETWEEN_NODES.userTimeout());
+            sockets.setTcpUserTimeout(SocketPurpose.BETWEEN_NODES.userTimeout());
             client = vertx.createNetClient(sockets);
         }
         return client;
@@ -144,14 +144,14 @@ public final class SocketReplicaTransport implements ReplicaTransport {
     @Override
     public Future<Void> serve(Function<ByteBuffer, Future<OutgoingMessage>> handler) {
         Invariants.check(door.isEmpty(), "broker %d is already serving replica fetch requests", nodeId);
-        ReplicaDoor opening = new ReplicaDoor(vertx, allocator, nodeId, options, handler);
+        ReplicaServer opening = new ReplicaServer(vertx, allocator, nodeId, options, handler);
         door = Optional.of(opening);
         return opening.open();
     }
 
     @Override
     public Future<Void> stop() {
-        Future<Void> closed = door.map(ReplicaDoor::close).orElseGet(Future::succeededFuture);
+        Future<Void> closed = door.map(ReplicaServer::close).orElseGet(Future::succeededFuture);
         door = Optional.empty();
         return closed;
     }

@@ -74,7 +74,7 @@ public final class BrokerLifecycle implements ImageListener {
      * Blocks until other brokers lead this broker's partitions, or until no election is possible. Returns immediately
      * on the last running broker of a cluster.
      */
-    public void leave(MetadataCommands metadata, MajorityWatch majority) {
+    public void leave(MetadataCommands metadata, MajorityMonitor majority) {
         leaving = true;
         Promise<Void> alone = Promise.promise();
         majority.whenSeparated(alone::tryComplete);

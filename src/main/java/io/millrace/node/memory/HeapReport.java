@@ -7,7 +7,7 @@ import io.millrace.common.memory.HeapUse;
 import io.millrace.common.text.Amounts;
 import io.millrace.http.HealthCheck;
 import io.millrace.metrics.Exposition;
-import io.millrace.metrics.FigureSource;
+import io.millrace.metrics.MetricsSource;
 import io.millrace.node.memory.HeapPressure.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** The state of the heap as metrics and as health checks, from which alerts are raised. Thread-safe. */
-public final class HeapReport implements FigureSource {
+public final class HeapReport implements MetricsSource {
     private static final int NEAR_LIMIT_PERCENT = 90;
     private static final long REJECTION_MEMORY_MS = TimeUnit.MINUTES.toMillis(5);
 

@@ -2,7 +2,7 @@ package io.millrace.node.memory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.FileReplacement.Durability;
 import io.millrace.common.memory.HeapBudget;
@@ -59,7 +59,7 @@ final class HeapRequirement {
             try {
                 FileReplacement.write(file, UTF_8.encode(neededMb + "\n"), Durability.LATER);
             } catch (IOException failed) {
-                log.warn("Cannot record the required heap in {}: {}", file, FileReasons.of(failed));
+                log.warn("Cannot record the required heap in {}: {}", file, FileErrorMessages.of(failed));
             }
         }
     }

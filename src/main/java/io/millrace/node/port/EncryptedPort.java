@@ -3,8 +3,8 @@ package io.millrace.node.port;
 import io.millrace.common.Clock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.security.tls.KeyReloader;
 import io.millrace.security.tls.LoadedKeys;
-import io.millrace.security.tls.RenewedKeys;
 import io.millrace.security.tls.TlsSettings;
 import java.io.IOException;
 import java.util.function.Function;
@@ -20,7 +20,7 @@ final class EncryptedPort {
     private final String name;
     private final Function<BrokerConfig, TlsSettings> settings;
     private final BrokerConfig startup;
-    private final RenewedKeys keys;
+    private final KeyReloader keys;
     private Use use = (settings, keys) -> {};
 
     /** Receives reloaded keys. */
@@ -47,7 +47,7 @@ final class EncryptedPort {
         this.startup = startup;
         this.settings = settings;
         try {
-            this.keys = new RenewedKeys(name, settings.apply(startup), clock);
+            this.keys = new KeyReloader(name, settings.apply(startup), clock);
         } catch (UnusableKeysException | IllegalArgumentException unusable) {
             throw refused(unusable);
         }

@@ -9,21 +9,21 @@ import io.millrace.config.Listener;
 import io.millrace.config.PortConfig;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.server.HttpTls;
-import io.millrace.net.Gate;
-import io.millrace.net.LoginPolicy;
+import io.millrace.net.ListenerSecurity;
+import io.millrace.net.SaslPolicy;
 import io.millrace.net.TlsPort;
+import io.millrace.security.delegation.ClusterTokenDirectory;
 import io.millrace.security.delegation.DelegationTokens;
-import io.millrace.security.delegation.KnownTokens;
-import io.millrace.security.issuer.Issuer;
-import io.millrace.security.issuer.Issuers;
-import io.millrace.security.issuer.SignIn;
+import io.millrace.security.issuer.IdentityProvider;
+import io.millrace.security.issuer.IdentityProviders;
+import io.millrace.security.issuer.OidcLoginFlow;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.login.TokenDirectory;
 import io.millrace.security.login.Users;
 import io.millrace.security.tls.LoadedKeys;
 import io.millrace.security.tls.TlsSettings;
-import io.millrace.security.token.IssuerSettings;
-import io.millrace.security.token.SignInSettings;
+import io.millrace.security.token.IdentityProviderConfig;
+import io.millrace.security.token.OidcLoginConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -46,12 +46,12 @@ public final class PortSecurity {
     private static final long LOOK_INTERVAL_MS = 10_000;
 
     private final Map<String, EncryptedPort> listeners = new HashMap<>();
-    private final Map<String, LoginPolicy> policies = new HashMap<>();
+    private final Map<String, SaslPolicy> policies = new HashMap<>();
     private final boolean isLoginNeededEverywhere;
     private final Optional<EncryptedPort> http;
-    private final Issuers issuers;
-    private final Optional<Issuer> issuerOfHttp;
-    private final Optional<SignIn> signIn;
+    private final IdentityProviders identityProviders;
+    private final Optional<IdentityProvider> issuerOfHttp;
+    private final Optional<OidcLoginFlow> signIn;
 
     /** The cluster's users; empty until this broker has the metadata. */
     private volatile Users users = Users.NONE;
@@ -64,7 +64,7 @@ public final class PortSecurity {
      * @throws IOException with a user-facing message, if the keys are unusable
      */
     public PortSecurity(BrokerConfig config, Clock clock) throws IOException {
-        issuers = new Issuers(clock);
+        identityProviders = new IdentityProviders(clock);
         for (Listener listener : config.listeners()) {
             if (config.protocol(listener).hasLogin()) {
                 policies.put(listener.name(), policy(config, listener, clock));
@@ -81,7 +81,7 @@ public final class PortSecurity {
             }
         }
         isLoginNeededEverywhere =
-                policies.size() == config.listeners().size() && OpenPorts.isPasswordNeeded(config.http());
+                policies.size() == config.listeners().size() && UnauthenticatedPorts.isPasswordNeeded(config.http());
         HttpConfig web = config.http();
         PortConfig everywhere = new PortConfig(config, "");
         issuerOfHttp = web.enabled() && web.login() ? issuer(everywhere) : Optional.empty();
@@ -96,34 +96,35 @@ public final class PortSecurity {
         }
     }
 
-    private LoginPolicy policy(BrokerConfig config, Listener listener, Clock clock) throws IOException {
+    private SaslPolicy policy(BrokerConfig config, Listener listener, Clock clock) throws IOException {
         try {
             PortConfig port = config.of(listener);
-            Optional<Issuer> issuer = issuer(new PortConfig(config, port.prefix() + "oauthbearer."));
+            Optional<IdentityProvider> issuer = issuer(new PortConfig(config, port.prefix() + "oauthbearer."));
             if (issuer.isEmpty() && port.texts("sasl.enabled.mechanisms").contains("OAUTHBEARER")) {
                 log.warn(
                         "OAUTHBEARER authentication is unavailable on listener {}: sasl.oauthbearer.jwks.endpoint.url"
                                 + " is not set",
                         listener.name());
             }
-            TokenDirectory ofCluster = KnownTokens.of(config.delegationTokens().secretKey(), () -> tokens, clock);
-            return new LoginPolicy(port, listener, () -> users, ofCluster, issuer, clock);
+            TokenDirectory ofCluster =
+                    ClusterTokenDirectory.of(config.delegationTokens().secretKey(), () -> tokens, clock);
+            return new SaslPolicy(port, listener, () -> users, ofCluster, issuer, clock);
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }
     }
 
-    private Optional<Issuer> issuer(PortConfig port) throws IOException {
+    private Optional<IdentityProvider> issuer(PortConfig port) throws IOException {
         try {
-            return issuers.of(port);
+            return identityProviders.of(port);
         } catch (IllegalArgumentException | UnusableKeysException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }
     }
 
-    private Optional<SignIn> signIn(PortConfig port) throws IOException {
+    private Optional<OidcLoginFlow> signIn(PortConfig port) throws IOException {
         try {
-            return SignInSettings.of(port, IssuerSettings.of(port))
+            return OidcLoginConfig.of(port, IdentityProviderConfig.of(port))
                     .map(settings -> issuerOfHttp.orElseThrow().signIn(settings));
         } catch (IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
@@ -144,14 +145,14 @@ public final class PortSecurity {
         if (!now.equals(users) || !tokensNow.equals(tokens)) {
             users = now;
             tokens = tokensNow;
-            policies.values().forEach(LoginPolicy::usersChanged);
+            policies.values().forEach(SaslPolicy::usersChanged);
         }
         return Future.succeededFuture();
     }
 
     /** Returns the handshake handlers by listener name. Unsecured listeners have none. */
-    public Map<String, Gate> gates(BrokerConfig config) throws IOException {
-        Map<String, Gate> gates = new HashMap<>();
+    public Map<String, ListenerSecurity> gates(BrokerConfig config) throws IOException {
+        Map<String, ListenerSecurity> gates = new HashMap<>();
         for (Listener listener : config.listeners()) {
             EncryptedPort port = listeners.get(listener.name());
             Optional<TlsPort> tls = Optional.empty();
@@ -161,7 +162,9 @@ public final class PortSecurity {
                 tls = Optional.of(made);
             }
             String anonymous = config.of(listener).text("anonymous.principal").orElseThrow();
-            gates.put(listener.name(), new Gate(tls, Optional.ofNullable(policies.get(listener.name())), anonymous));
+            gates.put(
+                    listener.name(),
+                    new ListenerSecurity(tls, Optional.ofNullable(policies.get(listener.name())), anonymous));
         }
         return gates;
     }
@@ -186,12 +189,12 @@ public final class PortSecurity {
 
     /** Starts fetching signing keys from the identity providers, which takes some time. */
     public void askIssuers(Vertx vertx) {
-        issuers.start(vertx);
+        identityProviders.start(vertx);
     }
 
     /** Stops polling the identity providers at shutdown. */
     public void leaveIssuers() {
-        issuers.stop();
+        identityProviders.stop();
     }
 
     /**
@@ -201,13 +204,13 @@ public final class PortSecurity {
     public List<HealthCheck> checks() {
         List<HealthCheck> checks = new ArrayList<>();
         warning().ifPresent(warning -> checks.add(HealthCheck.good("login", warning)));
-        issuers.troubles().forEach(trouble -> checks.add(HealthCheck.good("issuer", trouble)));
+        identityProviders.troubles().forEach(trouble -> checks.add(HealthCheck.good("issuer", trouble)));
         return checks;
     }
 
     /** Returns instructions if every port requires authentication but no credentials exist yet, otherwise empty. */
     public Optional<String> warning() {
-        return !isLoginNeededEverywhere || policies.values().stream().anyMatch(LoginPolicy::hasUsers)
+        return !isLoginNeededEverywhere || policies.values().stream().anyMatch(SaslPolicy::hasUsers)
                 ? Optional.empty()
                 : Optional.of(
                         "inaccessible to clients: every port requires authentication, but no users exist. Define the"
@@ -222,7 +225,7 @@ public final class PortSecurity {
     public Map<String, Secret> passwords(BrokerConfig config) {
         Map<String, Secret> passwords = new HashMap<>();
         for (Listener listener : config.listeners()) {
-            LoginPolicy policy = policies.get(listener.name());
+            SaslPolicy policy = policies.get(listener.name());
             if (policy != null) {
                 policy.passwords().forEach(passwords::putIfAbsent);
             }
@@ -231,12 +234,12 @@ public final class PortSecurity {
     }
 
     /** Returns the single sign-on for the console, if configured. */
-    public Optional<SignIn> signIn() {
+    public Optional<OidcLoginFlow> signIn() {
         return signIn;
     }
 
     /** Returns the identity provider whose tokens HTTP accepts, if any. */
-    public Optional<Issuer> issuerOfHttp() {
+    public Optional<IdentityProvider> issuerOfHttp() {
         return issuerOfHttp;
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.parquet.read;
 
 import io.millrace.table.DataFile;
-import io.millrace.table.FileParts;
+import io.millrace.table.FileRangeReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -27,14 +27,14 @@ public final class ParquetReader {
     private static final int CHUNK_SIZE = 7;
 
     private final DataFile file;
-    private final FileParts parts;
+    private final FileRangeReader parts;
     private final ThriftReader footer;
     private final StoredSchema schema;
     private int groupsLeft;
     private int groupRows;
     private List<ByteBuffer> chunks = List.of();
 
-    public ParquetReader(DataFile file, FileParts parts) throws IOException {
+    public ParquetReader(DataFile file, FileRangeReader parts) throws IOException {
         this.file = file;
         this.parts = parts;
         long footerEnd = file.sizeBytes() - TRAILER_BYTES;

@@ -32,7 +32,7 @@ public final class GroupCommit<M extends FlushMember> {
     private final Clock clock;
     private final Flusher flusher;
     private final Consumer<List<M>> finished;
-    private final FlushPace pace = new FlushPace();
+    private final GroupCommitThrottle pace = new GroupCommitThrottle();
     private final List<M> due = new ArrayList<>();
     private final Promise<Void> stopped = Promise.promise();
 

@@ -1,8 +1,8 @@
 package io.millrace.partition.flush;
 
-import io.millrace.common.FileReasons;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.OperationError;
 import io.millrace.storage.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
@@ -85,33 +85,33 @@ public final class StorageHealth {
         }
     }
 
-    public Refusal writeFailed(IOException failure) {
-        Refusal refusal = refusal("could not write", failure);
-        outOfDescriptors = FileReasons.isOutOfDescriptors(failure);
+    public OperationError writeFailed(IOException failure) {
+        OperationError operationError = refusal("could not write", failure);
+        outOfDescriptors = FileErrorMessages.isOutOfDescriptors(failure);
         writesFail = true;
         if (!toldOfWrites) {
             toldOfWrites = true;
-            log.warn("{}", refusal.message());
+            log.warn("{}", operationError.message());
         }
-        return refusal;
+        return operationError;
     }
 
-    public Refusal forceFailed(Exception failure) {
-        Refusal refusal = refusal("could not fsync", failure);
-        outOfDescriptors = FileReasons.isOutOfDescriptors(failure);
+    public OperationError forceFailed(Exception failure) {
+        OperationError operationError = refusal("could not fsync", failure);
+        outOfDescriptors = FileErrorMessages.isOutOfDescriptors(failure);
         if (!forcesFail) {
             forcesFail = true;
-            log.warn("{}", refusal.message());
+            log.warn("{}", operationError.message());
         }
-        return refusal;
+        return operationError;
     }
 
     /** Returns the client error for a failed disk operation. */
-    public Refusal refusal(String what, Exception failure) {
-        return new Refusal(
-                Refusal.Reason.STORAGE_ERROR,
+    public OperationError refusal(String what, Exception failure) {
+        return new OperationError(
+                OperationError.Reason.STORAGE_ERROR,
                 partitionLog.topicPartition() + ": " + what + " in " + partitionLog.directory() + " ("
-                        + Quoted.inside(failure.getMessage()) + "): " + FileReasons.remedy(failure)
+                        + EmbeddedMessage.inside(failure.getMessage()) + "): " + FileErrorMessages.remedy(failure)
                         + "; writes resume automatically");
     }
 }

@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.storage.CleanableSegment.SegmentGone;
 import io.millrace.storage.compaction.CleaningPlan;
@@ -36,7 +36,7 @@ final class Compaction {
 
     private final Context context;
     private final Clock clock;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final BlockingPool cleaners;
     private final long mapBytes;
     private final Map<Path, CleanerCheckpoint> checkpoints = new HashMap<>();
@@ -58,7 +58,7 @@ final class Compaction {
      *
      * @param mapBytes the offset map size of each cleaner thread
      */
-    Compaction(Context context, Clock clock, PartitionDirectory directory, BlockingPool cleaners, long mapBytes) {
+    Compaction(Context context, Clock clock, HostedPartitions directory, BlockingPool cleaners, long mapBytes) {
         this.context = context;
         this.clock = clock;
         this.directory = directory;

@@ -3,7 +3,7 @@ package io.millrace.partition.housekeeping;
 import io.millrace.common.Clock;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.HousekeepingConfig;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.storage.directory.LogManager;
 import io.vertx.core.AsyncResult;
@@ -40,7 +40,7 @@ public final class Housekeeping {
     private final BlockingPool files;
     private final BlockingPool cleaners;
     private final Compaction compaction;
-    private final Scrubbing scrubbing;
+    private final LogScrubber logScrubber;
 
     /** The latest run of each job, finished or not. Confined to {@link #control}, like all fields below. */
     private final Map<String, Future<Void>> runs = new HashMap<>();
@@ -60,14 +60,14 @@ public final class Housekeeping {
             LongSupplier compactionPauseMs,
             Clock clock,
             LogManager logs,
-            PartitionDirectory directory) {
+            HostedPartitions directory) {
         this.vertx = vertx;
         this.control = vertx.getOrCreateContext();
         this.config = config.housekeeping();
         this.compactionPauseMs = compactionPauseMs;
         this.logs = logs;
         this.files = new BlockingPool(vertx, "millrace-housekeeping", 1);
-        this.scrubbing = new Scrubbing(this.config, clock, logs, files);
+        this.logScrubber = new LogScrubber(this.config, clock, logs, files);
         int cleanerThreads = this.config.cleanerThreads();
         this.cleaners = new BlockingPool(vertx, "millrace-cleaner", cleanerThreads);
         this.compaction = new Compaction(
@@ -99,7 +99,7 @@ public final class Housekeeping {
             repeat("checkpoint", config::checkpointIntervalMs, this::checkpoint);
             repeat("file deletion", () -> REMOVAL_MS, this::removeFiles);
             repeat("early checkpoint", () -> BACKLOG_CHECK_MS, this::checkpointLargeBacklog);
-            repeat("scrub", () -> Scrubbing.STEP_INTERVAL_MS, scrubbing::step);
+            repeat("scrub", () -> LogScrubber.STEP_INTERVAL_MS, logScrubber::step);
             repeat("compaction", () -> compaction.mayHaveWork() ? 0 : compactionPauseMs.getAsLong(), compaction::round);
         });
     }

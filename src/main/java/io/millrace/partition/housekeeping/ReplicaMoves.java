@@ -2,9 +2,9 @@ package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.replica.CopyBudget;
+import io.millrace.replica.ReplicationTokenBucket;
 import io.millrace.storage.directory.FutureReplica;
 import io.millrace.storage.directory.LogMoves;
 import io.vertx.core.Context;
@@ -61,7 +61,7 @@ public final class ReplicaMoves {
     }
 
     /** Restarts the moves of hosted partitions that the last shutdown or crash interrupted. */
-    public void resume(PartitionDirectory directory) {
+    public void resume(HostedPartitions directory) {
         moves.interrupted()
                 .forEach((partition, target) -> directory.all().stream()
                         .filter(hosted -> hosted.topicPartition().equals(partition))
@@ -117,7 +117,7 @@ public final class ReplicaMoves {
 
     private Future<Void> follow(HostedPartition hosted, FutureReplica copy) {
         long rate = bytesPerSecond.getAsLong();
-        if (rate == CopyBudget.UNLIMITED) {
+        if (rate == ReplicationTokenBucket.UNLIMITED) {
             return step(hosted, copy, Long.MAX_VALUE);
         }
         return vertx.timer(STEP_MS, TimeUnit.MILLISECONDS)

@@ -1,7 +1,7 @@
 package io.millrace.partition.role;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.record.RecordBatch;
@@ -36,17 +36,17 @@ public final class FollowerWriter {
     }
 
     /** Applies a fetch response. The result is false if it is for another leader epoch or log end offset. */
-    public Outcome<Boolean> apply(FollowerState state, LeaderAnswer answer) {
+    public Outcome<Boolean> apply(FollowerState state, LeaderFetchResult answer) {
         if (!state.admits(answer.point(), lastEpoch())) {
             return Outcome.done(false);
         }
         try {
-            if (answer instanceof LeaderAnswer.Records records) {
+            if (answer instanceof LeaderFetchResult.Records records) {
                 return append(state, records);
             }
-            if (answer instanceof LeaderAnswer.Diverging diverging) {
+            if (answer instanceof LeaderFetchResult.Diverging diverging) {
                 truncate(state, diverging);
-            } else if (answer instanceof LeaderAnswer.OutOfRange range) {
+            } else if (answer instanceof LeaderFetchResult.OutOfRange range) {
                 restart(state, range);
             }
             return Outcome.done(true);
@@ -71,7 +71,7 @@ public final class FollowerWriter {
                 : FetchPoint.NO_EPOCH;
     }
 
-    private Outcome<Boolean> append(FollowerState state, LeaderAnswer.Records answer) throws IOException {
+    private Outcome<Boolean> append(FollowerState state, LeaderFetchResult.Records answer) throws IOException {
         followStart(state, answer); // First, because it may free disk space for the records.
         ByteBuffer records = answer.records();
         long start = partitionLog.logStartOffset();
@@ -93,7 +93,7 @@ public final class FollowerWriter {
         }
         if (!appended) {
             return Outcome.refused(
-                    Refusal.Reason.CORRUPT_MESSAGE,
+                    OperationError.Reason.CORRUPT_MESSAGE,
                     partitionLog.topicPartition() + ": the leader sent " + records.remaining() + " bytes for offset "
                             + state.fetchOffset() + " that contain no complete batch");
         }
@@ -106,7 +106,7 @@ public final class FollowerWriter {
         return Outcome.done(true);
     }
 
-    private void followStart(FollowerState state, LeaderAnswer.Records answer) throws IOException {
+    private void followStart(FollowerState state, LeaderFetchResult.Records answer) throws IOException {
         long logStart = Math.min(answer.logStartOffset(), state.highWatermark());
         if (logStart > partitionLog.logStartOffset()) {
             partitionLog.advanceLogStart(logStart);
@@ -164,14 +164,14 @@ public final class FollowerWriter {
     }
 
     /** Returns the truncation offset for a diverging epoch response. */
-    public long cutAt(FollowerState state, LeaderAnswer.Diverging answer) {
+    public long cutAt(FollowerState state, LeaderFetchResult.Diverging answer) {
         Optional<EpochAndEnd> own = partitionLog
                 .endOffsetForEpoch(answer.epoch())
                 .map(end -> new EpochAndEnd(end.leaderEpoch(), end.endOffsetExclusive()));
         return state.truncationOffset(new EpochAndEnd(answer.epoch(), answer.endOffsetExclusive()), own);
     }
 
-    private void truncate(FollowerState state, LeaderAnswer.Diverging answer) throws IOException {
+    private void truncate(FollowerState state, LeaderFetchResult.Diverging answer) throws IOException {
         long target = cutAt(state, answer);
         if (target < state.highWatermark()) {
             log.warn(
@@ -195,7 +195,7 @@ public final class FollowerWriter {
         state.onTruncated(partitionLog.logEnd().offset());
     }
 
-    private void restart(FollowerState state, LeaderAnswer.OutOfRange answer) throws IOException {
+    private void restart(FollowerState state, LeaderFetchResult.OutOfRange answer) throws IOException {
         log.info(
                 "{} epoch {}: fetch offset out of range: the leader has offsets {} to {}, and the local log"
                         + " end offset is {}",

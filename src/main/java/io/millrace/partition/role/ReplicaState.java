@@ -1,7 +1,7 @@
 package io.millrace.partition.role;
 
 import io.millrace.common.Invariants;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.replica.FollowerState;
 import io.millrace.replica.LeaderState;
 import io.millrace.storage.PartitionLog;
@@ -17,49 +17,51 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaState {
     private final PartitionLog log;
 
-    private Term term;
+    private PartitionLeadership partitionLeadership;
     private ReplicaRole role;
 
     /** Set while clients are not served: another broker leads, or the replica is removed, offline or shutting down. */
-    private @Nullable Refusal closed;
+    private @Nullable OperationError closed;
 
     private boolean down;
     private boolean retired;
 
-    public ReplicaState(PartitionLog log, Term term, long nowMs) {
+    public ReplicaState(PartitionLog log, PartitionLeadership partitionLeadership, long nowMs) {
         this.log = log;
-        this.term = term;
-        this.role = roleIn(term, firstHighWatermark(term), nowMs);
-        this.closed = term.closed(log.topicPartition()).orElse(null);
+        this.partitionLeadership = partitionLeadership;
+        this.role = roleIn(partitionLeadership, firstHighWatermark(partitionLeadership), nowMs);
+        this.closed = partitionLeadership.closed(log.topicPartition()).orElse(null);
     }
 
     /**
      * For a sole replica, everything on disk is committed. Otherwise only the checkpointed high watermark is known
      * until the other replicas report.
      */
-    private long firstHighWatermark(Term term) {
-        return term.alone() ? log.flushedEnd().offset() : log.highWatermark();
+    private long firstHighWatermark(PartitionLeadership partitionLeadership) {
+        return partitionLeadership.alone() ? log.flushedEnd().offset() : log.highWatermark();
     }
 
-    private ReplicaRole roleIn(Term term, long highWatermark, long nowMs) {
+    private ReplicaRole roleIn(PartitionLeadership partitionLeadership, long highWatermark, long nowMs) {
         long logEnd = log.logEnd().offset();
-        if (term.leading()) {
-            LeaderState leader = new LeaderState(log.topicId(), term.registration(), highWatermark, logEnd, nowMs);
+        if (partitionLeadership.leading()) {
+            LeaderState leader =
+                    new LeaderState(log.topicId(), partitionLeadership.registration(), highWatermark, logEnd, nowMs);
             leader.onDeleted(log.logStartOffset());
             return new ReplicaRole.Leading(leader);
         }
         return new ReplicaRole.Following(
-                new FollowerState(term.leaderEpoch(), Math.min(highWatermark, logEnd), logEnd), term.leader());
+                new FollowerState(partitionLeadership.leaderEpoch(), Math.min(highWatermark, logEnd), logEnd),
+                partitionLeadership.leader());
     }
 
     /** Returns the partition's latest leadership metadata. */
-    public Term term() {
-        return term;
+    public PartitionLeadership term() {
+        return partitionLeadership;
     }
 
     /** Applies newer metadata within the current leader epoch. */
-    public void adopt(Term newer) {
-        term = newer;
+    public void adopt(PartitionLeadership newer) {
+        partitionLeadership = newer;
     }
 
     public ReplicaRole role() {
@@ -86,7 +88,7 @@ public final class ReplicaState {
     }
 
     /** Returns the error for client requests, if they are not served. */
-    public Optional<Refusal> closed() {
+    public Optional<OperationError> closed() {
         return Optional.ofNullable(closed);
     }
 
@@ -100,28 +102,29 @@ public final class ReplicaState {
         return retired;
     }
 
-    /** Assumes the role that {@code term} assigns to this broker, carrying over the high watermark. */
-    public void begin(Term term, long nowMs) {
-        this.term = term;
+    /** Assumes the role that {@code partitionLeadership} assigns to this broker, carrying over the high watermark. */
+    public void begin(PartitionLeadership partitionLeadership, long nowMs) {
+        this.partitionLeadership = partitionLeadership;
         // The high watermark is outside the log only if the log was restarted at the end of tiered storage.
         long committed = Math.max(
                 log.logStartOffset(),
                 Math.min(role.highWatermark(), log.logEnd().offset()));
-        role = roleIn(term, committed, nowMs);
-        closed = term.closed(log.topicPartition()).orElse(null);
+        role = roleIn(partitionLeadership, committed, nowMs);
+        closed = partitionLeadership.closed(log.topicPartition()).orElse(null);
     }
 
     /** Returns whether this broker leads the partition and mirrors it from another cluster. */
     public boolean mirroring() {
-        return open() && term.mirroring();
+        return open() && partitionLeadership.mirroring();
     }
 
     /** Returns the error for producers if this is a mirror partition, or empty if they may write. */
-    public Optional<Refusal> notForProducers() {
+    public Optional<OperationError> notForProducers() {
         String topic = log.topicPartition().topic();
-        return term.mirrorOf()
-                .map(source -> new Refusal(
-                        Refusal.Reason.POLICY_VIOLATION,
+        return partitionLeadership
+                .mirrorOf()
+                .map(source -> new OperationError(
+                        OperationError.Reason.POLICY_VIOLATION,
                         topic + " is a read-only mirror of the topic at " + source + "; run 'millrace mirror promote "
                                 + topic + "' to make it writable"));
     }
@@ -133,10 +136,10 @@ public final class ReplicaState {
      * @param highWatermark the high watermark of the remaining log
      */
     public void restart(long highWatermark, long nowMs) {
-        role = roleIn(term, highWatermark, nowMs);
+        role = roleIn(partitionLeadership, highWatermark, nowMs);
     }
 
-    public void goDown(Refusal reason) {
+    public void goDown(OperationError reason) {
         closed = reason;
         down = true;
     }

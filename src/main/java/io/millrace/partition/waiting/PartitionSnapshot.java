@@ -1,6 +1,6 @@
 package io.millrace.partition.waiting;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.storage.LogPosition;
 import java.util.Optional;
 
@@ -21,9 +21,9 @@ public record PartitionSnapshot(
         LogPosition highWatermark,
         LogPosition lastStable,
         LogPosition logEnd,
-        Optional<Refusal> closed) {
+        Optional<OperationError> closed) {
     /** Returns a copy of this snapshot that is closed with the given error. */
-    public PartitionSnapshot closedBecause(Refusal reason) {
+    public PartitionSnapshot closedBecause(OperationError reason) {
         return new PartitionSnapshot(
                 leaderEpoch, epochStartOffset, logStartOffset, highWatermark, lastStable, logEnd, Optional.of(reason));
     }

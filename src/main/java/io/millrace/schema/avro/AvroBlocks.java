@@ -1,7 +1,7 @@
 package io.millrace.schema.avro;
 
 import io.millrace.schema.Cell;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 
 /**
  * Reads Avro arrays and maps, which are encoded in blocks.
@@ -13,7 +13,7 @@ record AvroBlocks(AvroPart.Reader value, boolean hasKeys) implements AvroPart.Re
     private static final int MAX_EMPTY_ELEMENTS = 10_000;
 
     @Override
-    public void read(AvroInput input, Cell cell, int level) throws MisfitException {
+    public void read(AvroInput input, Cell cell, int level) throws SchemaMismatchException {
         int index = 0;
         int emptyElements = 0;
         for (long left = input.readBlockSize(); left > 0; left = input.readBlockSize()) {
@@ -25,11 +25,11 @@ record AvroBlocks(AvroPart.Reader value, boolean hasKeys) implements AvroPart.Re
                         cell.key().put(elementLevel, input.readBytes());
                     }
                     value.read(input, cell.element(), elementLevel);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.atIndex(index);
                 }
                 if (input.position() == before && ++emptyElements > MAX_EMPTY_ELEMENTS) {
-                    throw new MisfitException("more than " + MAX_EMPTY_ELEMENTS + " zero-length elements");
+                    throw new SchemaMismatchException("more than " + MAX_EMPTY_ELEMENTS + " zero-length elements");
                 }
             }
         }

@@ -1,6 +1,6 @@
 package io.millrace.schema.avro;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -24,20 +24,20 @@ final class AvroInput {
         return bytes.position();
     }
 
-    boolean readBoolean() throws MisfitException {
+    boolean readBoolean() throws SchemaMismatchException {
         return take(1).get(bytes.position() - 1) != 0;
     }
 
-    int readInt() throws MisfitException {
+    int readInt() throws SchemaMismatchException {
         long value = readLong();
         if (value != (int) value) {
-            throw new MisfitException("an int value is out of range");
+            throw new SchemaMismatchException("an int value is out of range");
         }
         return (int) value;
     }
 
     /** Reads a zigzag varint. */
-    long readLong() throws MisfitException {
+    long readLong() throws SchemaMismatchException {
         long value = 0;
         for (int index = 0; index < MAX_VARINT_BYTES; index++) {
             byte next = take(1).get(bytes.position() - 1);
@@ -46,14 +46,14 @@ final class AvroInput {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw new MisfitException("a varint is longer than " + MAX_VARINT_BYTES + " bytes");
+        throw new SchemaMismatchException("a varint is longer than " + MAX_VARINT_BYTES + " bytes");
     }
 
     /**
      * Reads the element count of the next array or map block. A negative count is followed by the block's size in
      * bytes.
      */
-    long readBlockSize() throws MisfitException {
+    long readBlockSize() throws SchemaMismatchException {
         long size = readLong();
         if (size >= 0) {
             return size;
@@ -62,34 +62,34 @@ final class AvroInput {
         return size == Long.MIN_VALUE ? Long.MAX_VALUE : -size;
     }
 
-    float readFloat() throws MisfitException {
+    float readFloat() throws SchemaMismatchException {
         return take(Float.BYTES).getFloat(bytes.position() - Float.BYTES);
     }
 
-    double readDouble() throws MisfitException {
+    double readDouble() throws SchemaMismatchException {
         return take(Double.BYTES).getDouble(bytes.position() - Double.BYTES);
     }
 
     /** Reads length-prefixed bytes. */
-    byte[] readBytes() throws MisfitException {
+    byte[] readBytes() throws SchemaMismatchException {
         long length = readLong();
         if (length < 0 || length > bytes.remaining()) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "invalid length of " + length + " bytes with " + bytes.remaining() + " remaining");
         }
         return readFixed((int) length);
     }
 
-    byte[] readFixed(int length) throws MisfitException {
+    byte[] readFixed(int length) throws SchemaMismatchException {
         byte[] fixed = new byte[Math.min(length, bytes.remaining())];
         take(length).get(bytes.position() - length, fixed);
         return fixed;
     }
 
     /** Advances by {@code count} bytes. */
-    private ByteBuffer take(int count) throws MisfitException {
+    private ByteBuffer take(int count) throws SchemaMismatchException {
         if (count > bytes.remaining()) {
-            throw new MisfitException("unexpected end of data");
+            throw new SchemaMismatchException("unexpected end of data");
         }
         return bytes.position(bytes.position() + count);
     }

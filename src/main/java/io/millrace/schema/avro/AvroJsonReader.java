@@ -3,8 +3,8 @@ package io.millrace.schema.avro;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.Names;
+import io.millrace.schema.SchemaMismatchException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
@@ -38,12 +38,12 @@ final class AvroJsonReader {
         this.form = form;
     }
 
-    byte[] read(Schema schema, JsonNode value) throws MisfitException {
+    byte[] read(Schema schema, JsonNode value) throws SchemaMismatchException {
         write(schema, value);
         return output.toByteArray();
     }
 
-    private void write(Schema schema, JsonNode value) throws MisfitException {
+    private void write(Schema schema, JsonNode value) throws SchemaMismatchException {
         switch (schema.getType()) {
             case NULL -> expect(value.isNull(), schema, value);
             case BOOLEAN -> {
@@ -68,9 +68,9 @@ final class AvroJsonReader {
         }
     }
 
-    private static void expect(boolean fits, Schema schema, JsonNode value) throws MisfitException {
+    private static void expect(boolean fits, Schema schema, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new MisfitException("expected " + described(schema) + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + described(schema) + ", but found " + JsonTrees.kind(value));
         }
     }
 
@@ -90,7 +90,7 @@ final class AvroJsonReader {
         return inDefault || form == JsonForm.TYPED;
     }
 
-    private long number(Schema schema, JsonNode value, long least, long most) throws MisfitException {
+    private long number(Schema schema, JsonNode value, long least, long most) throws SchemaMismatchException {
         if (value.isTextual() && schema.getLogicalType() != null) {
             Optional<Long> time = LogicalValues.number(LogicalValues.name(schema), value.textValue());
             if (time.isPresent()) {
@@ -106,7 +106,7 @@ final class AvroJsonReader {
     }
 
     /** JSON has no NaN or infinity, so they are given as strings. */
-    private static double fraction(Schema schema, JsonNode value) throws MisfitException {
+    private static double fraction(Schema schema, JsonNode value) throws SchemaMismatchException {
         if (value.isTextual()) {
             switch (value.textValue()) {
                 case "NaN" -> {
@@ -125,7 +125,7 @@ final class AvroJsonReader {
         return value.doubleValue();
     }
 
-    private byte[] bytes(Schema schema, JsonNode value) throws MisfitException {
+    private byte[] bytes(Schema schema, JsonNode value) throws SchemaMismatchException {
         if (schema.getLogicalType() != null) {
             Optional<byte[]> logical = logicalBytes(schema, value);
             if (logical.isPresent()) {
@@ -135,13 +135,13 @@ final class AvroJsonReader {
         expect(value.isTextual(), schema, value);
         String text = value.textValue();
         if (text.chars().anyMatch(each -> each > 0xFF)) {
-            throw new MisfitException("expected one character from \\u0000 to \\u00ff per byte, but found \""
+            throw new SchemaMismatchException("expected one character from \\u0000 to \\u00ff per byte, but found \""
                     + text.substring(0, Math.min(text.length(), 40)) + "\"");
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private Optional<byte[]> logicalBytes(Schema schema, JsonNode value) throws MisfitException {
+    private Optional<byte[]> logicalBytes(Schema schema, JsonNode value) throws SchemaMismatchException {
         if (value.isNumber()) {
             return LogicalValues.bytes(schema, value.decimalValue());
         }
@@ -155,32 +155,32 @@ final class AvroJsonReader {
             try {
                 return LogicalValues.bytes(schema, new BigDecimal(value.textValue()));
             } catch (NumberFormatException notDecimal) {
-                throw new MisfitException(
+                throw new SchemaMismatchException(
                         "expected a decimal as a number such as 12.50, but found " + JsonTrees.kind(value));
             }
         }
         return LogicalValues.fixed(schema, value.textValue());
     }
 
-    private void writeFixed(Schema schema, byte[] bytes) throws MisfitException {
+    private void writeFixed(Schema schema, byte[] bytes) throws SchemaMismatchException {
         if (bytes.length != schema.getFixedSize()) {
-            throw new MisfitException(described(schema) + " requires " + schema.getFixedSize()
+            throw new SchemaMismatchException(described(schema) + " requires " + schema.getFixedSize()
                     + " bytes, but the value has " + bytes.length);
         }
         output.writeFixed(bytes);
     }
 
-    private void writeEnum(Schema schema, JsonNode value) throws MisfitException {
+    private void writeEnum(Schema schema, JsonNode value) throws SchemaMismatchException {
         expect(value.isTextual(), schema, value);
         if (!schema.hasEnumSymbol(value.textValue())) {
-            throw new MisfitException(described(schema) + " has no symbol "
+            throw new SchemaMismatchException(described(schema) + " has no symbol "
                     + JsonTrees.kind(value).substring("the string ".length()) + ". Valid symbols: "
                     + Names.list(schema.getEnumSymbols()));
         }
         output.writeLong(schema.getEnumOrdinal(value.textValue()));
     }
 
-    private void writeList(Schema schema, JsonNode value) throws MisfitException {
+    private void writeList(Schema schema, JsonNode value) throws SchemaMismatchException {
         expect(value.isArray(), schema, value);
         if (!value.isEmpty()) {
             output.writeLong(value.size());
@@ -188,14 +188,14 @@ final class AvroJsonReader {
         for (int index = 0; index < value.size(); index++) {
             try {
                 write(schema.getElementType(), value.get(index));
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 throw misfit.atIndex(index);
             }
         }
         output.writeLong(0);
     }
 
-    private void writeMap(Schema schema, JsonNode value) throws MisfitException {
+    private void writeMap(Schema schema, JsonNode value) throws SchemaMismatchException {
         expect(value.isObject(), schema, value);
         if (!value.isEmpty()) {
             output.writeLong(value.size());
@@ -204,14 +204,14 @@ final class AvroJsonReader {
             output.writeBytes(entry.getKey().getBytes(StandardCharsets.UTF_8));
             try {
                 write(schema.getValueType(), entry.getValue());
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 throw misfit.inField(entry.getKey());
             }
         }
         output.writeLong(0);
     }
 
-    private void writeRecord(Schema schema, JsonNode value) throws MisfitException {
+    private void writeRecord(Schema schema, JsonNode value) throws SchemaMismatchException {
         expect(value.isObject(), schema, value);
         int known = 0;
         for (Schema.Field field : schema.getFields()) {
@@ -223,7 +223,7 @@ final class AvroJsonReader {
                 } else {
                     write(field.schema(), given);
                 }
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 throw misfit.inField(field.name());
             }
         }
@@ -232,7 +232,7 @@ final class AvroJsonReader {
         }
     }
 
-    private void writeMissing(Schema.Field field) throws MisfitException {
+    private void writeMissing(Schema.Field field) throws SchemaMismatchException {
         if (field.hasDefaultValue()) {
             boolean before = inDefault;
             inDefault = true;
@@ -244,15 +244,15 @@ final class AvroJsonReader {
         } else if (field.schema().isNullable()) {
             write(field.schema(), DefaultValues.tree(null));
         } else {
-            throw new MisfitException("the field is missing and has no default value");
+            throw new SchemaMismatchException("the field is missing and has no default value");
         }
     }
 
-    private static MisfitException unknownField(Schema schema, JsonNode value) {
+    private static SchemaMismatchException unknownField(Schema schema, JsonNode value) {
         for (Iterator<String> names = value.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (schema.getField(name) == null) {
-                return new MisfitException(described(schema) + " has no field " + name + ". Valid fields: "
+                return new SchemaMismatchException(described(schema) + " has no field " + name + ". Valid fields: "
                         + Names.list(schema.getFields().stream()
                                 .map(Schema.Field::name)
                                 .toList()));
@@ -261,7 +261,7 @@ final class AvroJsonReader {
         throw new IllegalStateException("no unknown field found");
     }
 
-    private void writeUnion(Schema schema, JsonNode value) throws MisfitException {
+    private void writeUnion(Schema schema, JsonNode value) throws SchemaMismatchException {
         boolean namesFirst = form == JsonForm.TYPED && !inDefault;
         Integer named = value.isObject() && value.size() == 1
                 ? schema.getIndexNamed(value.fieldNames().next())
@@ -270,13 +270,13 @@ final class AvroJsonReader {
             writeNamed(schema, named, value);
             return;
         }
-        MisfitException best = null;
+        SchemaMismatchException best = null;
         int begin = output.size();
         for (int index = 0; index < schema.getTypes().size(); index++) {
             try {
                 tryBranch(schema, index, value);
                 return;
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 output.truncateTo(begin);
                 best = best == null || misfit.depth() > best.depth() ? misfit : best;
             }
@@ -288,27 +288,27 @@ final class AvroJsonReader {
         if (best != null && (best.depth() > 0 || schema.getTypes().size() == 1)) {
             throw best;
         }
-        throw new MisfitException("expected "
+        throw new SchemaMismatchException("expected "
                 + Names.either(schema.getTypes().stream()
                         .map(AvroJsonReader::described)
                         .toList()) + ", but found " + JsonTrees.kind(value));
     }
 
-    private void tryBranch(Schema schema, int index, JsonNode value) throws MisfitException {
+    private void tryBranch(Schema schema, int index, JsonNode value) throws SchemaMismatchException {
         if (++tries > MAX_TRIES) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "too many union branches were tried. Specify the branch, as in {\"string\": \"…\"}");
         }
         output.writeLong(index);
         write(schema.getTypes().get(index), value);
     }
 
-    private void writeNamed(Schema schema, int index, JsonNode value) throws MisfitException {
+    private void writeNamed(Schema schema, int index, JsonNode value) throws SchemaMismatchException {
         String name = value.fieldNames().next();
         output.writeLong(index);
         try {
             write(schema.getTypes().get(index), value.get(name));
-        } catch (MisfitException misfit) {
+        } catch (SchemaMismatchException misfit) {
             throw misfit.inField(name);
         }
     }

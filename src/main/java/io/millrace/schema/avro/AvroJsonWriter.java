@@ -2,7 +2,7 @@ package io.millrace.schema.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.millrace.schema.JsonForm;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,7 @@ final class AvroJsonWriter {
         this.plain = form == JsonForm.PLAIN;
     }
 
-    void write(Schema schema) throws IOException, MisfitException {
+    void write(Schema schema) throws IOException, SchemaMismatchException {
         switch (schema.getType()) {
             case NULL -> json.writeNull();
             case BOOLEAN -> json.writeBoolean(input.readBoolean());
@@ -58,7 +58,7 @@ final class AvroJsonWriter {
     }
 
     /** Bytes without a logical type become a string with one character per byte, as in Avro's JSON encoding. */
-    private void writeBytes(Schema schema, byte[] bytes) throws IOException, MisfitException {
+    private void writeBytes(Schema schema, byte[] bytes) throws IOException, SchemaMismatchException {
         if (plain && schema.getLogicalType() != null) {
             Optional<BigDecimal> decimal = LogicalValues.decimal(schema, bytes);
             if (decimal.isPresent()) {
@@ -74,15 +74,15 @@ final class AvroJsonWriter {
         json.writeString(new String(bytes, StandardCharsets.ISO_8859_1));
     }
 
-    private int index(int count, String of) throws MisfitException {
+    private int index(int count, String of) throws SchemaMismatchException {
         long index = input.readLong();
         if (index < 0 || index >= count) {
-            throw new MisfitException("index " + index + " is out of range for " + of + " of size " + count);
+            throw new SchemaMismatchException("index " + index + " is out of range for " + of + " of size " + count);
         }
         return (int) index;
     }
 
-    private void writeList(Schema elementType) throws IOException, MisfitException {
+    private void writeList(Schema elementType) throws IOException, SchemaMismatchException {
         json.writeStartArray();
         int index = 0;
         for (long left = input.readBlockSize(); left > 0; left = input.readBlockSize()) {
@@ -90,7 +90,7 @@ final class AvroJsonWriter {
                 int before = input.position();
                 try {
                     write(elementType);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.atIndex(index);
                 }
                 countEmpty(before);
@@ -99,13 +99,13 @@ final class AvroJsonWriter {
         json.writeEndArray();
     }
 
-    private void countEmpty(int before) throws MisfitException {
+    private void countEmpty(int before) throws SchemaMismatchException {
         if (input.position() == before && ++emptyElements > MAX_EMPTY_ELEMENTS) {
-            throw new MisfitException("more than " + MAX_EMPTY_ELEMENTS + " zero-length elements");
+            throw new SchemaMismatchException("more than " + MAX_EMPTY_ELEMENTS + " zero-length elements");
         }
     }
 
-    private void writeMap(Schema valueType) throws IOException, MisfitException {
+    private void writeMap(Schema valueType) throws IOException, SchemaMismatchException {
         json.writeStartObject();
         for (long left = input.readBlockSize(); left > 0; left = input.readBlockSize()) {
             for (; left > 0; left--) {
@@ -113,7 +113,7 @@ final class AvroJsonWriter {
                 json.writeFieldName(key);
                 try {
                     write(valueType);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.inField(key);
                 }
             }
@@ -121,7 +121,7 @@ final class AvroJsonWriter {
         json.writeEndObject();
     }
 
-    private void writeUnion(Schema schema) throws IOException, MisfitException {
+    private void writeUnion(Schema schema) throws IOException, SchemaMismatchException {
         Schema branch = schema.getTypes().get(index(schema.getTypes().size(), "a union"));
         if (plain || branch.getType() == Schema.Type.NULL) {
             write(branch);
@@ -133,13 +133,13 @@ final class AvroJsonWriter {
         json.writeEndObject();
     }
 
-    private void writeRecord(Schema schema) throws IOException, MisfitException {
+    private void writeRecord(Schema schema) throws IOException, SchemaMismatchException {
         json.writeStartObject();
         for (Schema.Field field : schema.getFields()) {
             json.writeFieldName(field.name());
             try {
                 write(field.schema());
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 throw misfit.inField(field.name());
             }
         }

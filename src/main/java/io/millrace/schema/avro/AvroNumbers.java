@@ -2,7 +2,7 @@ package io.millrace.schema.avro;
 
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.JsonText;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape;
 import io.millrace.schema.Shape.Plain;
 import java.io.IOException;
@@ -51,7 +51,7 @@ final class AvroNumbers {
         return new AvroPart(Plain.DATE, (input, cell, level) -> {
             long days = input.readInt();
             if (Math.abs(days) > MOST_DAYS) {
-                throw MisfitException.ofMoment();
+                throw SchemaMismatchException.ofMoment();
             }
             cell.put(level, days);
         });
@@ -69,14 +69,14 @@ final class AvroNumbers {
         return new AvroPart(shape, (input, cell, level) -> {
             long value = input.readLong();
             if (value > most || value < -most) {
-                throw MisfitException.ofMoment();
+                throw SchemaMismatchException.ofMoment();
             }
             cell.put(level, Math.floorDiv(value * times, dividedBy));
         });
     }
 
-    private static byte[] text(Optional<String> text, String problem) throws MisfitException {
-        return text.orElseThrow(() -> new MisfitException(problem)).getBytes(StandardCharsets.UTF_8);
+    private static byte[] text(Optional<String> text, String problem) throws SchemaMismatchException {
+        return text.orElseThrow(() -> new SchemaMismatchException(problem)).getBytes(StandardCharsets.UTF_8);
     }
 
     static AvroPart bytes(Schema schema) {
@@ -89,7 +89,7 @@ final class AvroNumbers {
                 byte[] unscaled = read(input, fixedBytes);
                 if (unscaled.length > safeBytes
                         && new BigInteger(unscaled).abs().compareTo(limit) >= 0) {
-                    throw new MisfitException(
+                    throw new SchemaMismatchException(
                             "the decimal exceeds its precision of " + decimal.getPrecision() + " digits");
                 }
                 cell.put(level, unscaled);
@@ -110,7 +110,7 @@ final class AvroNumbers {
         };
     }
 
-    private static byte[] read(AvroInput input, int fixedBytes) throws MisfitException {
+    private static byte[] read(AvroInput input, int fixedBytes) throws SchemaMismatchException {
         return fixedBytes < 0 ? input.readBytes() : input.readFixed(fixedBytes);
     }
 
@@ -122,7 +122,7 @@ final class AvroNumbers {
                 new AvroJsonWriter(input, text.generator(), JsonForm.PLAIN).write(schema);
                 cell.put(level, text.complete().getBytes(StandardCharsets.UTF_8));
             } catch (IOException tooLong) {
-                throw new MisfitException(String.valueOf(tooLong.getMessage()));
+                throw new SchemaMismatchException(String.valueOf(tooLong.getMessage()));
             }
         });
     }

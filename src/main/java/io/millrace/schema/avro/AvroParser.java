@@ -1,10 +1,10 @@
 package io.millrace.schema.avro;
 
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.ReferenceLookup;
 import io.millrace.schema.ReferencedSchemas;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaReference;
 import io.millrace.schema.SchemaText;
 import java.util.ArrayList;
@@ -26,7 +26,8 @@ public final class AvroParser {
      * @param strict whether to validate names and defaults. Schemas that are already registered may predate that
      *     validation
      */
-    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict) throws MisfitException {
+    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict)
+            throws SchemaMismatchException {
         List<String> referenced = ReferencedSchemas.of(text, lookup).values().stream()
                 .map(SchemaText::text)
                 .toList();
@@ -34,7 +35,7 @@ public final class AvroParser {
     }
 
     static AvroSchema parse(String text, List<SchemaReference> references, List<String> referenced, boolean strict)
-            throws MisfitException {
+            throws SchemaMismatchException {
         Schema.Parser parser = new Schema.Parser(strict ? NameValidator.STRICT_VALIDATOR : NameValidator.NO_VALIDATION);
         parser.setValidateDefaults(strict);
         List<Schema> known = new ArrayList<>();
@@ -54,12 +55,12 @@ public final class AvroParser {
                 : message;
     }
 
-    private static Schema parse(Schema.Parser parser, String text) throws MisfitException {
+    private static Schema parse(Schema.Parser parser, String text) throws SchemaMismatchException {
         String json = JsonTrees.parseSchema(text).toString();
         try {
             return parser.parse(json);
         } catch (RuntimeException refused) { // Avro throws many exception types for invalid input.
-            throw new MisfitException(sentence(String.valueOf(refused.getMessage())));
+            throw new SchemaMismatchException(sentence(String.valueOf(refused.getMessage())));
         }
     }
 }

@@ -2,8 +2,8 @@ package io.millrace.schema.avro;
 
 import io.millrace.schema.Cell;
 import io.millrace.schema.FramedPayload;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.RowFormat;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ final class AvroRows implements RowFormat {
         this.schema = schema;
     }
 
-    private AvroPart root() throws MisfitException {
+    private AvroPart root() throws SchemaMismatchException {
         AvroPart known = root;
         if (known == null) {
             known = new AvroShapes().part(schema);
@@ -29,16 +29,16 @@ final class AvroRows implements RowFormat {
     }
 
     @Override
-    public Shape shape() throws MisfitException {
+    public Shape shape() throws SchemaMismatchException {
         return root().shape();
     }
 
     @Override
-    public void read(FramedPayload payload, Cell cell) throws MisfitException {
+    public void read(FramedPayload payload, Cell cell) throws SchemaMismatchException {
         AvroInput input = new AvroInput(payload.payload());
         root().reader().read(input, cell, 0);
         if (input.remaining() > 0) {
-            throw new MisfitException(input.remaining() + " trailing bytes after the value");
+            throw new SchemaMismatchException(input.remaining() + " trailing bytes after the value");
         }
     }
 }

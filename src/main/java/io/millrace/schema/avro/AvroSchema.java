@@ -1,16 +1,16 @@
 package io.millrace.schema.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.schema.FramedPayload;
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.JsonText;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.RowFormat;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaReference;
 import io.millrace.schema.SchemaType;
 import java.io.IOException;
@@ -61,7 +61,7 @@ final class AvroSchema implements ParsedSchema {
         try {
             String text = NormalForm.of(JsonTrees.parse(canonical)).toString();
             return AvroParser.parse(text, ordered, referenced, false);
-        } catch (MisfitException impossible) {
+        } catch (SchemaMismatchException impossible) {
             throw new IllegalStateException("The canonical form of the schema is invalid: " + canonical, impossible);
         }
     }
@@ -83,7 +83,7 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public List<String> problemsReading(ParsedSchema writer) {
-        return AvroRules.problems(schema, ((AvroSchema) writer).schema);
+        return AvroCompatibility.problems(schema, ((AvroSchema) writer).schema);
     }
 
     @Override
@@ -93,13 +93,14 @@ final class AvroSchema implements ParsedSchema {
             JsonText text = new JsonText();
             new AvroJsonWriter(input, text.generator(), form).write(schema);
             if (input.remaining() > 0) {
-                throw new MisfitException(input.remaining() + " trailing bytes after the value");
+                throw new SchemaMismatchException(input.remaining() + " trailing bytes after the value");
             }
             return Outcome.done(text.complete());
-        } catch (MisfitException | IOException unreadable) {
+        } catch (SchemaMismatchException | IOException unreadable) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The data cannot be decoded with " + described() + ": " + Quoted.ended(unreadable.getMessage()));
+                    "The data cannot be decoded with " + described() + ": "
+                            + EmbeddedMessage.ended(unreadable.getMessage()));
         }
     }
 
@@ -108,10 +109,10 @@ final class AvroSchema implements ParsedSchema {
         try {
             JsonNode value = JsonTrees.parse(json);
             return Outcome.done(new AvroJsonReader(form).read(schema, value));
-        } catch (MisfitException misfit) {
+        } catch (SchemaMismatchException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not match " + described() + ": " + Quoted.ended(misfit.getMessage()));
+                    "The value does not match " + described() + ": " + EmbeddedMessage.ended(misfit.getMessage()));
         }
     }
 

@@ -2,7 +2,7 @@ package io.millrace.schema.avro;
 
 import io.millrace.schema.Cell;
 import io.millrace.schema.ColumnBudget;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape.Elements;
 import io.millrace.schema.Shape.Entries;
 import io.millrace.schema.Shape.Field;
@@ -27,7 +27,7 @@ final class AvroShapes {
     /** The types that enclose the current one. */
     private final Deque<Schema> path = new ArrayDeque<>();
 
-    AvroPart part(Schema schema) throws MisfitException {
+    AvroPart part(Schema schema) throws SchemaMismatchException {
         if (schema.getType() != Schema.Type.UNION) {
             budget.take();
         }
@@ -55,15 +55,15 @@ final class AvroShapes {
         });
     }
 
-    private static int index(AvroInput input, int count, String of) throws MisfitException {
+    private static int index(AvroInput input, int count, String of) throws SchemaMismatchException {
         long index = input.readLong();
         if (index < 0 || index >= count) {
-            throw new MisfitException("index " + index + " is out of range for " + of + " of size " + count);
+            throw new SchemaMismatchException("index " + index + " is out of range for " + of + " of size " + count);
         }
         return (int) index;
     }
 
-    private AvroPart inside(Schema schema) throws MisfitException {
+    private AvroPart inside(Schema schema) throws SchemaMismatchException {
         List<Schema> values = schema.getType() == Schema.Type.UNION
                 ? schema.getTypes().stream()
                         .filter(branch -> branch.getType() != Schema.Type.NULL)
@@ -116,7 +116,7 @@ final class AvroShapes {
         });
     }
 
-    private AvroPart record(Schema schema) throws MisfitException {
+    private AvroPart record(Schema schema) throws SchemaMismatchException {
         int count = schema.getFields().size();
         List<Field> fields = new ArrayList<>(count);
         AvroPart.Reader[] readers = new AvroPart.Reader[count];
@@ -132,7 +132,7 @@ final class AvroShapes {
             for (int index = 0; index < readers.length; index++) {
                 try {
                     readers[index].read(input, cell.field(index), level);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.inField(names[index]);
                 }
             }
@@ -140,7 +140,7 @@ final class AvroShapes {
     }
 
     /** A union of several types maps to a struct with one field per branch, of which one is set. */
-    private AvroPart union(Schema schema) throws MisfitException {
+    private AvroPart union(Schema schema) throws SchemaMismatchException {
         List<Schema> branches = schema.getTypes();
         List<Field> fields = new ArrayList<>();
         AvroPart.Reader[] readers = new AvroPart.Reader[branches.size()];

@@ -1,6 +1,6 @@
 package io.millrace.schema.avro;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -75,7 +75,7 @@ final class LogicalValues {
     }
 
     /** Parses a date, time or timestamp to its underlying number. Returns empty for other logical types. */
-    static Optional<Long> number(String logicalType, String text) throws MisfitException {
+    static Optional<Long> number(String logicalType, String text) throws SchemaMismatchException {
         try {
             return Optional.ofNullable(
                     switch (logicalType) {
@@ -95,7 +95,7 @@ final class LogicalValues {
                         default -> null;
                     });
         } catch (DateTimeException | ArithmeticException unreadable) {
-            throw new MisfitException("expected a " + logicalType + " such as " + example(logicalType)
+            throw new SchemaMismatchException("expected a " + logicalType + " such as " + example(logicalType)
                     + " or its underlying number, but found \"" + text + "\"");
         }
     }
@@ -110,7 +110,7 @@ final class LogicalValues {
     }
 
     /** Decodes a decimal. Returns empty if the schema is not a decimal type or the value is too long. */
-    static Optional<BigDecimal> decimal(Schema schema, byte[] bytes) throws MisfitException {
+    static Optional<BigDecimal> decimal(Schema schema, byte[] bytes) throws SchemaMismatchException {
         if (bytes.length == 0 || bytes.length > MAX_DECIMAL_BYTES) {
             return Optional.empty();
         }
@@ -129,10 +129,10 @@ final class LogicalValues {
     }
 
     /** Encodes a decimal. Returns empty if the schema is not a decimal type. */
-    static Optional<byte[]> bytes(Schema schema, BigDecimal number) throws MisfitException {
+    static Optional<byte[]> bytes(Schema schema, BigDecimal number) throws SchemaMismatchException {
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             if (number.precision() - number.scale() > decimal.getPrecision() - decimal.getScale()) {
-                throw new MisfitException("the number is out of range for a decimal with precision "
+                throw new SchemaMismatchException("the number is out of range for a decimal with precision "
                         + decimal.getPrecision() + " and scale " + decimal.getScale());
             }
             return Optional.of(padded(schema, unscaled(number, decimal.getScale())));
@@ -146,24 +146,25 @@ final class LogicalValues {
         return Optional.empty();
     }
 
-    private static byte[] unscaled(BigDecimal number, int scale) throws MisfitException {
+    private static byte[] unscaled(BigDecimal number, int scale) throws SchemaMismatchException {
         try {
             return number.setScale(scale, RoundingMode.UNNECESSARY)
                     .unscaledValue()
                     .toByteArray();
         } catch (ArithmeticException tooPrecise) {
-            throw new MisfitException("the number has too many fractional digits for a decimal with scale " + scale);
+            throw new SchemaMismatchException(
+                    "the number has too many fractional digits for a decimal with scale " + scale);
         }
     }
 
     /** Sign-extends the number to the size of a fixed type. */
-    private static byte[] padded(Schema schema, byte[] number) throws MisfitException {
+    private static byte[] padded(Schema schema, byte[] number) throws SchemaMismatchException {
         if (schema.getType() != Schema.Type.FIXED || schema.getFixedSize() == number.length) {
             return number;
         }
         if (schema.getFixedSize() < number.length) {
-            throw new MisfitException("the number requires " + number.length + " bytes, but " + schema.getFullName()
-                    + " has " + schema.getFixedSize());
+            throw new SchemaMismatchException("the number requires " + number.length + " bytes, but "
+                    + schema.getFullName() + " has " + schema.getFixedSize());
         }
         byte[] padded = new byte[schema.getFixedSize()];
         java.util.Arrays.fill(padded, (byte) (number[0] < 0 ? -1 : 0));
@@ -189,7 +190,7 @@ final class LogicalValues {
     }
 
     /** Encodes a UUID or duration. Returns empty if the schema has neither logical type. */
-    static Optional<byte[]> fixed(Schema schema, String text) throws MisfitException {
+    static Optional<byte[]> fixed(Schema schema, String text) throws SchemaMismatchException {
         try {
             return switch (name(schema)) {
                 case "uuid" -> {
@@ -203,7 +204,7 @@ final class LogicalValues {
                 default -> Optional.empty();
             };
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException unreadable) {
-            throw new MisfitException("expected a " + name(schema) + " such as "
+            throw new SchemaMismatchException("expected a " + name(schema) + " such as "
                     + (name(schema).equals("uuid") ? "6ba7b810-9dad-11d1-80b4-00c04fd430c8" : "P1M2DT3.5S")
                     + ", but found \"" + text + "\"");
         }

@@ -1,12 +1,12 @@
 package io.millrace.schema.format;
 
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.schema.FramedPayload;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.ReferenceLookup;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaText;
 import io.millrace.schema.avro.AvroParser;
 import io.millrace.schema.json.JsonSchemaParser;
@@ -51,12 +51,12 @@ public final class SchemaFormats {
                         case PROTOBUF -> ProtobufParser.parse(text, lookup, strict);
                         case JSON -> JsonSchemaParser.parse(text, lookup, strict);
                     });
-        } catch (MisfitException misfit) {
+        } catch (SchemaMismatchException misfit) {
             return refused(text, misfit.getMessage());
         } catch (
                 StackOverflowError
                         tooDeep) { // A long chain of type references can overflow the stack even if the text is
-                                   // shallow.
+            // shallow.
             return refused(text, "its type references are nested too deeply");
         }
     }
@@ -69,6 +69,7 @@ public final class SchemaFormats {
     }
 
     private static Outcome<ParsedSchema> refused(SchemaText text, String why) {
-        return Outcome.refused(Reason.INVALID_REQUEST, "Invalid " + text.type() + " schema: " + Quoted.ended(why));
+        return Outcome.refused(
+                Reason.INVALID_REQUEST, "Invalid " + text.type() + " schema: " + EmbeddedMessage.ended(why));
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +22,7 @@ final class Evaluated {
     /** Decides which alternatives count: those that a value must match, or those that it may match. */
     @FunctionalInterface
     interface Choice {
-        boolean counts(Subschema alternative) throws MisfitException;
+        boolean counts(Subschema alternative) throws SchemaMismatchException;
     }
 
     private final Choice choice;
@@ -34,20 +34,20 @@ final class Evaluated {
     }
 
     /** Returns everything that may be evaluated, whichever alternatives a document matches. */
-    static Evaluated atMost(Subschema schema) throws MisfitException {
+    static Evaluated atMost(Subschema schema) throws SchemaMismatchException {
         Evaluated all = new Evaluated(alternative -> true, true);
         all.add(schema, true);
         return all;
     }
 
     /** Returns what is certain to be evaluated, given the alternatives that documents are certain to match. */
-    static Evaluated atLeast(Subschema schema, Choice choice) throws MisfitException {
+    static Evaluated atLeast(Subschema schema, Choice choice) throws SchemaMismatchException {
         Evaluated all = new Evaluated(choice, false);
         all.add(schema, true);
         return all;
     }
 
-    private void add(Subschema schema, boolean isOutermost) throws MisfitException {
+    private void add(Subschema schema, boolean isOutermost) throws SchemaMismatchException {
         if (!seen.add(schema)) {
             return;
         }
@@ -72,13 +72,13 @@ final class Evaluated {
         conditional(schema);
     }
 
-    private void addIfCounted(Subschema alternative) throws MisfitException {
+    private void addIfCounted(Subschema alternative) throws SchemaMismatchException {
         if (choice.counts(alternative)) {
             add(alternative, false);
         }
     }
 
-    private void conditional(Subschema schema) throws MisfitException {
+    private void conditional(Subschema schema) throws SchemaMismatchException {
         JsonNode json = schema.json();
         if (json.has("if")) {
             Subschema condition = schema.at(json.get("if"));

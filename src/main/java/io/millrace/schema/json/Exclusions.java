@@ -1,6 +1,6 @@
 package io.millrace.schema.json;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.math.BigDecimal;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -12,60 +12,62 @@ import java.util.Set;
 final class Exclusions {
     private static final int MAX_DEPTH = 3;
 
-    private final JsonRules proofs;
+    private final JsonSchemaCompatibility proofs;
 
-    Exclusions(JsonRules proofs) {
+    Exclusions(JsonSchemaCompatibility proofs) {
         this.proofs = proofs;
     }
 
-    static boolean isImpossible(Written written) throws MisfitException {
-        return isImpossible(written, MAX_DEPTH);
+    static boolean isImpossible(WriterConstraints writerConstraints) throws SchemaMismatchException {
+        return isImpossible(writerConstraints, MAX_DEPTH);
     }
 
-    private static boolean isImpossible(Written written, int depth) throws MisfitException {
-        Set<JsonType> types = written.types();
+    private static boolean isImpossible(WriterConstraints writerConstraints, int depth) throws SchemaMismatchException {
+        Set<JsonType> types = writerConstraints.types();
         if (types.isEmpty()
-                || written.parts().stream().anyMatch(Subschema::isNothing)
-                || written.values().filter(values -> values.isEmpty()).isPresent()) {
+                || writerConstraints.parts().stream().anyMatch(Subschema::isNothing)
+                || writerConstraints.values().filter(values -> values.isEmpty()).isPresent()) {
             return true;
         }
         if (types.equals(EnumSet.of(JsonType.STRING))) {
-            return contradict(written, "minLength", "maxLength");
+            return contradict(writerConstraints, "minLength", "maxLength");
         }
         if (JsonType.NUMBERS.containsAll(types)) {
-            return contradict(written, "minimum", "maximum");
+            return contradict(writerConstraints, "minimum", "maximum");
         }
         if (depth > 0 && types.equals(EnumSet.of(JsonType.OBJECT))) {
-            for (String name : written.required()) {
-                if (isImpossible(written.property(name), depth - 1)) {
+            for (String name : writerConstraints.required()) {
+                if (isImpossible(writerConstraints.property(name), depth - 1)) {
                     return true;
                 }
             }
         }
         return types.equals(EnumSet.of(JsonType.ARRAY))
-                && (contradict(written, "minItems", "maxItems")
+                && (contradict(writerConstraints, "minItems", "maxItems")
                         || (depth > 0
-                                && written.largest("minItems")
+                                && writerConstraints
+                                        .largest("minItems")
                                         .filter(least -> least.signum() > 0)
                                         .isPresent()
-                                && isImpossible(written.element(0), depth - 1)));
+                                && isImpossible(writerConstraints.element(0), depth - 1)));
     }
 
-    private static boolean contradict(Written written, String least, String most) {
-        Optional<BigDecimal> atMost = written.smallest(most);
-        return written.largest(least)
+    private static boolean contradict(WriterConstraints writerConstraints, String least, String most) {
+        Optional<BigDecimal> atMost = writerConstraints.smallest(most);
+        return writerConstraints
+                .largest(least)
                 .filter(bound -> atMost.isPresent() && bound.compareTo(atMost.get()) > 0)
                 .isPresent();
     }
 
     /** Returns whether the schema accepts every writer value under the exact rules. */
-    boolean takes(Subschema schema, Written written) throws MisfitException {
-        return proofs.takes(schema, written);
+    boolean takes(Subschema schema, WriterConstraints writerConstraints) throws SchemaMismatchException {
+        return proofs.takes(schema, writerConstraints);
     }
 
     /** Returns whether no writer value can match the schema. */
-    boolean isExcluded(Subschema schema, Written written) throws MisfitException {
-        Written both = written.and(schema);
+    boolean isExcluded(Subschema schema, WriterConstraints writerConstraints) throws SchemaMismatchException {
+        WriterConstraints both = writerConstraints.and(schema);
         if (isImpossible(both)) {
             return true;
         }
@@ -75,16 +77,17 @@ final class Exclusions {
             }
         }
         for (Subschema part : schema.parts()) {
-            if (areExcluded(part, "anyOf", written) || areExcluded(part, "oneOf", written)) {
+            if (areExcluded(part, "anyOf", writerConstraints) || areExcluded(part, "oneOf", writerConstraints)) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean areExcluded(Subschema part, String keyword, Written written) throws MisfitException {
+    private boolean areExcluded(Subschema part, String keyword, WriterConstraints writerConstraints)
+            throws SchemaMismatchException {
         for (var alternative : part.json().path(keyword)) {
-            if (!isExcluded(part.at(alternative), written)) {
+            if (!isExcluded(part.at(alternative), writerConstraints)) {
                 return false;
             }
         }
@@ -92,18 +95,18 @@ final class Exclusions {
     }
 
     /** Adds the constraints that follow from conditionals and from the dependent schemas of required properties. */
-    Written withConsequences(Written written) throws MisfitException {
-        Written more = written;
-        for (Subschema part : written.parts()) {
+    WriterConstraints withConsequences(WriterConstraints writerConstraints) throws SchemaMismatchException {
+        WriterConstraints more = writerConstraints;
+        for (Subschema part : writerConstraints.parts()) {
             if (part.json().has("if")) {
                 Subschema condition = part.at(part.json().get("if"));
-                if (part.json().has("then") && proofs.takes(condition, written)) {
+                if (part.json().has("then") && proofs.takes(condition, writerConstraints)) {
                     more = more.and(part.at(part.json().get("then")));
-                } else if (part.json().has("else") && isExcluded(condition, written)) {
+                } else if (part.json().has("else") && isExcluded(condition, writerConstraints)) {
                     more = more.and(part.at(part.json().get("else")));
                 }
             }
-            for (String name : written.required()) {
+            for (String name : writerConstraints.required()) {
                 var dependent = part.json().path("dependentSchemas").get(name);
                 more = dependent == null ? more : more.and(part.at(dependent));
             }

@@ -2,7 +2,7 @@ package io.millrace.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.millrace.schema.Cell;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape;
 
 /** The column shape of a part of a JSON document, and the reader for its values. Immutable. */
@@ -10,10 +10,10 @@ record JsonPart(Shape shape, Reader reader) {
     /** Writes a present, non-null value to its cell. Stateless. */
     @FunctionalInterface
     interface Reader {
-        void read(JsonNode value, Cell cell, int level) throws MisfitException;
+        void read(JsonNode value, Cell cell, int level) throws SchemaMismatchException;
     }
 
-    void readAny(JsonNode value, Cell cell, int level) throws MisfitException {
+    void readAny(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
         if (value.isNull() || value.isMissingNode()) {
             cell.nothing(level);
         } else {

@@ -3,8 +3,8 @@ package io.millrace.schema.json;
 import io.millrace.schema.Cell;
 import io.millrace.schema.FramedPayload;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.RowFormat;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class JsonRows implements RowFormat {
         this.schema = schema;
     }
 
-    private JsonPart root() throws MisfitException {
+    private JsonPart root() throws SchemaMismatchException {
         JsonPart known = root;
         if (known == null) {
             known = new JsonShapes().part(schema);
@@ -33,12 +33,12 @@ final class JsonRows implements RowFormat {
     }
 
     @Override
-    public Shape shape() throws MisfitException {
+    public Shape shape() throws SchemaMismatchException {
         return root().shape();
     }
 
     @Override
-    public void read(FramedPayload payload, Cell cell) throws MisfitException {
+    public void read(FramedPayload payload, Cell cell) throws SchemaMismatchException {
         String json =
                 StandardCharsets.UTF_8.decode(payload.payload().duplicate()).toString();
         root().readAny(JsonTrees.parse(json), cell, 0);

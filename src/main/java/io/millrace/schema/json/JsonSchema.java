@@ -1,15 +1,15 @@
 package io.millrace.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.schema.FramedPayload;
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.RowFormat;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaReference;
 import io.millrace.schema.SchemaType;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +73,7 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public List<String> problemsReading(ParsedSchema writer) {
-        return new JsonRules().problems(root, ((JsonSchema) writer).root);
+        return new JsonSchemaCompatibility().problems(root, ((JsonSchema) writer).root);
     }
 
     @Override
@@ -83,10 +83,10 @@ final class JsonSchema implements ParsedSchema {
         try {
             JsonTrees.parse(json);
             return Outcome.done(json);
-        } catch (MisfitException notJson) {
+        } catch (SchemaMismatchException notJson) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The data has a JSON schema but is not valid JSON: " + Quoted.ended(notJson.getMessage()));
+                    "The data has a JSON schema but is not valid JSON: " + EmbeddedMessage.ended(notJson.getMessage()));
         }
     }
 
@@ -100,11 +100,12 @@ final class JsonSchema implements ParsedSchema {
         try {
             validator.check(JsonTrees.parse(json));
             return Outcome.done(json.strip().getBytes(StandardCharsets.UTF_8));
-        } catch (MisfitException misfit) {
+        } catch (SchemaMismatchException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
                     "The value does not match the JSON schema"
-                            + name().map(title -> " " + title).orElse("") + ": " + Quoted.ended(misfit.getMessage()));
+                            + name().map(title -> " " + title).orElse("") + ": "
+                            + EmbeddedMessage.ended(misfit.getMessage()));
         }
     }
 }

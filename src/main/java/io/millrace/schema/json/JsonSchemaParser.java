@@ -2,10 +2,10 @@ package io.millrace.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.ReferenceLookup;
 import io.millrace.schema.ReferencedSchemas;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaText;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,7 +19,8 @@ public final class JsonSchemaParser {
      *
      * @param strict whether to validate it against the meta-schema of its draft
      */
-    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict) throws MisfitException {
+    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict)
+            throws SchemaMismatchException {
         JsonNode root = root(text.text());
         Map<String, JsonNode> files = new LinkedHashMap<>();
         for (Map.Entry<String, SchemaText> reference :
@@ -27,7 +28,7 @@ public final class JsonSchemaParser {
             files.put(reference.getKey(), root(reference.getValue().text()));
         }
         Resources resources = new Resources(root, files);
-        SchemaReach.check(resources.main());
+        SubschemaLimit.check(resources.main());
         JsonValidator validator = new JsonValidator(root, resources);
         if (strict) {
             validator.checkSchema();
@@ -35,10 +36,11 @@ public final class JsonSchemaParser {
         return new JsonSchema(root.toString(), root, resources.main(), validator, text.references());
     }
 
-    private static JsonNode root(String text) throws MisfitException {
+    private static JsonNode root(String text) throws SchemaMismatchException {
         JsonNode root = JsonTrees.parseSchema(text);
         if (!root.isObject() && !root.isBoolean()) {
-            throw new MisfitException("a schema must be an object or a boolean, but found " + JsonTrees.kind(root));
+            throw new SchemaMismatchException(
+                    "a schema must be an object or a boolean, but found " + JsonTrees.kind(root));
         }
         return root;
     }

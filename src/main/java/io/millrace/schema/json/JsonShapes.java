@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.millrace.schema.Cell;
 import io.millrace.schema.ColumnBudget;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape.Elements;
 import io.millrace.schema.Shape.Entries;
 import io.millrace.schema.Shape.Field;
@@ -35,7 +35,7 @@ final class JsonShapes {
     /** The schemas that enclose the current one. */
     private final Deque<Subschema> path = new ArrayDeque<>();
 
-    JsonPart part(Subschema schema) throws MisfitException {
+    JsonPart part(Subschema schema) throws SchemaMismatchException {
         budget.take();
         List<Subschema> parts = withChosen(schema.parts());
         if (parts.stream().anyMatch(path::contains) || path.size() >= ColumnBudget.MAX_DEPTH) {
@@ -45,7 +45,7 @@ final class JsonShapes {
     }
 
     /** Maps a nested schema, tracking its owner to detect recursion. */
-    private JsonPart inside(Subschema owner, JsonNode schema) throws MisfitException {
+    private JsonPart inside(Subschema owner, JsonNode schema) throws SchemaMismatchException {
         path.addLast(owner);
         JsonPart part = part(owner.at(schema));
         path.removeLast();
@@ -56,7 +56,7 @@ final class JsonShapes {
      * Adds the constraints of the only non-null alternative, if there is just one. Many tools express optional values
      * this way.
      */
-    private static List<Subschema> withChosen(List<Subschema> parts) throws MisfitException {
+    private static List<Subschema> withChosen(List<Subschema> parts) throws SchemaMismatchException {
         List<Subschema> all = new ArrayList<>(parts);
         for (Subschema part : parts) {
             for (String keyword : List.of("oneOf", "anyOf")) {
@@ -93,7 +93,7 @@ final class JsonShapes {
         return types;
     }
 
-    private JsonPart part(List<Subschema> parts, Set<JsonType> types) throws MisfitException {
+    private JsonPart part(List<Subschema> parts, Set<JsonType> types) throws SchemaMismatchException {
         if (types.equals(EnumSet.of(JsonType.BOOLEAN))) {
             return new JsonPart(Plain.BOOLEAN, (value, cell, level) -> {
                 require(value.isBoolean(), "true or false", value);
@@ -107,7 +107,7 @@ final class JsonShapes {
             return new JsonPart(Plain.DOUBLE, (value, cell, level) -> {
                 require(value.isNumber(), "a number", value);
                 if (Double.isInfinite(value.doubleValue())) {
-                    throw new MisfitException("the number is out of range for a double column");
+                    throw new SchemaMismatchException("the number is out of range for a double column");
                 }
                 cell.put(level, value.doubleValue());
             });
@@ -124,18 +124,18 @@ final class JsonShapes {
         return types.equals(EnumSet.of(JsonType.OBJECT)) ? object(parts) : json();
     }
 
-    private static void require(boolean fits, String wanted, JsonNode value) throws MisfitException {
+    private static void require(boolean fits, String wanted, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
-    private static void whole(JsonNode value, Cell cell, int level) throws MisfitException {
+    private static void whole(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
         require(value.isNumber(), "an integer", value);
         try {
             cell.put(level, value.decimalValue().longValueExact());
         } catch (ArithmeticException notWhole) {
-            throw new MisfitException(JsonTrees.kind(value) + " is not a 64-bit integer");
+            throw new SchemaMismatchException(JsonTrees.kind(value) + " is not a 64-bit integer");
         }
     }
 
@@ -147,7 +147,7 @@ final class JsonShapes {
         return new JsonPart(Plain.TEXT, (value, cell, level) -> cell.put(level, text(value.toString())));
     }
 
-    private JsonPart list(List<Subschema> parts) throws MisfitException {
+    private JsonPart list(List<Subschema> parts) throws SchemaMismatchException {
         JsonPart element = json();
         for (Subschema part : parts) {
             if (part.json().has("prefixItems")) {
@@ -166,7 +166,7 @@ final class JsonShapes {
             for (int index = 0; index < value.size(); index++) {
                 try {
                     element.readAny(value.get(index), cell.element(), index == 0 ? level : cell.elementLevel());
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.atIndex(index);
                 }
             }
@@ -176,7 +176,7 @@ final class JsonShapes {
         });
     }
 
-    private JsonPart object(List<Subschema> parts) throws MisfitException {
+    private JsonPart object(List<Subschema> parts) throws SchemaMismatchException {
         Map<String, JsonPart> named = new LinkedHashMap<>();
         boolean isOpen = true;
         JsonPart others = null;
@@ -212,7 +212,7 @@ final class JsonShapes {
                 cell.key().put(elementLevel, text(entry.getKey()));
                 try {
                     part.readAny(entry.getValue(), cell.element(), elementLevel);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.inField(entry.getKey());
                 }
                 elementLevel = cell.elementLevel();
@@ -228,7 +228,7 @@ final class JsonShapes {
      */
     private record ObjectReader(Map<String, JsonPart> named, boolean isOpen) implements JsonPart.Reader {
         @Override
-        public void read(JsonNode value, Cell cell, int level) throws MisfitException {
+        public void read(JsonNode value, Cell cell, int level) throws SchemaMismatchException {
             require(value.isObject(), "an object", value);
             cell.fields(level);
             int index = 0;
@@ -238,7 +238,7 @@ final class JsonShapes {
                 found += part.isMissingNode() ? 0 : 1;
                 try {
                     property.getValue().readAny(part, cell.field(index++), level);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.inField(property.getKey());
                 }
             }

@@ -12,7 +12,7 @@ import com.networknt.schema.SchemaRegistryConfig;
 import com.networknt.schema.SpecificationVersion;
 import com.networknt.schema.path.PathType;
 import com.networknt.schema.regex.RegularExpression;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class JsonValidator {
     private final JsonNode root;
     private final Schema schema;
 
-    JsonValidator(JsonNode root, Resources resources) throws MisfitException {
+    JsonValidator(JsonNode root, Resources resources) throws SchemaMismatchException {
         this.root = root;
         SchemaRegistry registry = SchemaRegistry.withDefaultDialect(
                 Dialect.of(root).version(),
@@ -47,7 +47,7 @@ final class JsonValidator {
         try {
             this.schema = registry.getSchema(SchemaLocation.of(Resources.HERE), known(root));
         } catch (SchemaException invalid) {
-            throw new MisfitException(String.valueOf(invalid.getMessage()));
+            throw new SchemaMismatchException(String.valueOf(invalid.getMessage()));
         }
     }
 
@@ -68,27 +68,27 @@ final class JsonValidator {
     }
 
     /** Validates the schema itself against its meta-schema. */
-    void checkSchema() throws MisfitException {
+    void checkSchema() throws SchemaMismatchException {
         SpecificationVersion version = Dialect.of(root).version();
         Schema draft = SchemaRegistry.withDefaultDialect(version, builder -> builder.schemaRegistryConfig(CONFIG))
                 .getSchema(SchemaLocation.of(version.getDialectId()));
         List<Error> errors = draft.validate(root);
         if (!errors.isEmpty()) {
-            throw new MisfitException(sentence(errors));
+            throw new SchemaMismatchException(sentence(errors));
         }
     }
 
-    void check(JsonNode document) throws MisfitException {
+    void check(JsonNode document) throws SchemaMismatchException {
         try {
             List<Error> errors = schema.validate(new CountedNodes().copy(document));
             if (!errors.isEmpty()) {
-                throw new MisfitException(sentence(errors));
+                throw new SchemaMismatchException(sentence(errors));
             }
         } catch (CountedNodes.TooOften endless) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "validation would take too long because the schema evaluates each field too many times");
         } catch (SchemaException invalid) {
-            throw new MisfitException("the schema is invalid: " + invalid.getMessage());
+            throw new SchemaMismatchException("the schema is invalid: " + invalid.getMessage());
         }
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -123,14 +123,14 @@ final class Resources {
     record Place(Resource resource, JsonNode schema) {}
 
     /** Resolves a reference relative to a resource. */
-    Place find(String reference, Resource from) throws MisfitException {
+    Place find(String reference, Resource from) throws SchemaMismatchException {
         String file = beforeHash(reference);
         String place = reference.length() > file.length() ? reference.substring(file.length() + 1) : "";
         Resource resource = file.isEmpty()
                 ? from
                 : resource(resolve(from.address(), file), file)
                         .orElseThrow(
-                                () -> new MisfitException(
+                                () -> new SchemaMismatchException(
                                         "$ref \"" + reference
                                                 + "\" is not among the schema's references. Register that schema first and add it as a reference"));
         String name = URLDecoder.decode(place.replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -140,7 +140,7 @@ final class Resources {
                         resource,
                         resource.anchors().getOrDefault(name, resource.root().path("")));
         if (found.schema().isMissingNode()) {
-            throw new MisfitException("$ref \"" + reference + "\" cannot be resolved");
+            throw new SchemaMismatchException("$ref \"" + reference + "\" cannot be resolved");
         }
         return found;
     }

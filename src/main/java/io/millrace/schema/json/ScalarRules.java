@@ -10,9 +10,14 @@ import java.util.Set;
 
 /** The compatibility rules for numeric and string keywords, {@code enum} and {@code const}. Stateless. */
 final class ScalarRules {
-    void check(Subschema part, Written written, Set<JsonType> types, String path, List<String> problems) {
+    void check(
+            Subschema part,
+            WriterConstraints writerConstraints,
+            Set<JsonType> types,
+            String path,
+            List<String> problems) {
         JsonNode json = part.json();
-        Optional<List<JsonNode>> values = written.values();
+        Optional<List<JsonNode>> values = writerConstraints.values();
         if (values.isPresent()) {
             listed(json, values.get(), path, problems);
             return;
@@ -29,24 +34,24 @@ final class ScalarRules {
         if (!numbers.isEmpty()) {
             bound(
                     Bound.lower(json),
-                    written.parts().stream()
+                    writerConstraints.parts().stream()
                             .map(each -> Bound.lower(each.json()))
                             .toList(),
                     path,
                     problems);
             bound(
                     Bound.upper(json),
-                    written.parts().stream()
+                    writerConstraints.parts().stream()
                             .map(each -> Bound.upper(each.json()))
                             .toList(),
                     path,
                     problems);
-            multipleOf(json, written, numbers, path, problems);
+            multipleOf(json, writerConstraints, numbers, path, problems);
         }
         if (types.contains(JsonType.STRING)) {
-            atLeast(json, "minLength", written.largest("minLength"), path, problems);
-            atMost(json, "maxLength", written.smallest("maxLength"), path, problems);
-            boolean isSame = written.all("pattern").anyMatch(json.path("pattern")::equals);
+            atLeast(json, "minLength", writerConstraints.largest("minLength"), path, problems);
+            atMost(json, "maxLength", writerConstraints.smallest("maxLength"), path, problems);
+            boolean isSame = writerConstraints.all("pattern").anyMatch(json.path("pattern")::equals);
             if (json.has("pattern") && !isSame) {
                 problems.add("at " + path + "/pattern: the writer schema allows strings that may not match "
                         + json.get("pattern") + ".");
@@ -58,7 +63,7 @@ final class ScalarRules {
     private static void listed(JsonNode json, List<JsonNode> values, String path, List<String> problems) {
         for (JsonNode value : values) {
             for (String keyword : new String[] {"enum", "const"}) {
-                if (json.has(keyword) && !SameValue.isIn(allowed(json, keyword), value)) {
+                if (json.has(keyword) && !JsonValueEquality.isIn(allowed(json, keyword), value)) {
                     problems.add("at " + path + "/" + keyword + ": the writer schema allows " + value
                             + ", which is not listed.");
                     return;
@@ -167,12 +172,16 @@ final class ScalarRules {
     }
 
     private static void multipleOf(
-            JsonNode json, Written written, Set<JsonType> numbers, String path, List<String> problems) {
+            JsonNode json,
+            WriterConstraints writerConstraints,
+            Set<JsonType> numbers,
+            String path,
+            List<String> problems) {
         JsonNode divisor = json.path("multipleOf");
         if (!divisor.isNumber() || divisor.decimalValue().signum() <= 0) {
             return;
         }
-        boolean holds = written.all("multipleOf").anyMatch(known -> isMultiple(known, divisor))
+        boolean holds = writerConstraints.all("multipleOf").anyMatch(known -> isMultiple(known, divisor))
                 || (numbers.equals(EnumSet.of(JsonType.INTEGER)) && isMultiple(BigDecimal.ONE, divisor.decimalValue()));
         if (!holds) {
             problems.add("at " + path + "/multipleOf: the writer schema allows numbers that are not a multiple of "

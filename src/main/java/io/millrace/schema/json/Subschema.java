@@ -1,7 +1,7 @@
 package io.millrace.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -72,7 +72,7 @@ final class Subschema {
     }
 
     /** Returns the schemas that it references, which also apply. */
-    List<Subschema> references() throws MisfitException {
+    List<Subschema> references() throws SchemaMismatchException {
         List<Subschema> found = new ArrayList<>(1);
         for (String keyword : Keywords.REFERENCES) {
             JsonNode reference = json.path(keyword);
@@ -107,18 +107,18 @@ final class Subschema {
      * Returns the flattened conjunction of this schema, its references and its {@code allOf} entries. Throws if the
      * schema is defined only in terms of itself.
      */
-    List<Subschema> parts() throws MisfitException {
+    List<Subschema> parts() throws SchemaMismatchException {
         Set<Subschema> parts = new LinkedHashSet<>();
         collect(parts, new HashSet<>());
         return List.copyOf(parts);
     }
 
-    private void collect(Set<Subschema> parts, Set<Subschema> path) throws MisfitException {
+    private void collect(Set<Subschema> parts, Set<Subschema> path) throws SchemaMismatchException {
         if (!path.add(this)) {
-            throw new MisfitException("a $ref is circular and resolves only to other references");
+            throw new SchemaMismatchException("a $ref is circular and resolves only to other references");
         }
         if (parts.size() > MAX_PARTS) {
-            throw new MisfitException("more than " + MAX_PARTS + " subschemas apply to the same value");
+            throw new SchemaMismatchException("more than " + MAX_PARTS + " subschemas apply to the same value");
         }
         if (parts.add(this)) {
             for (JsonNode each : json.path("allOf")) {

@@ -2,7 +2,7 @@ package io.millrace.schema.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProtoOrBuilder;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Value;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 final class DefaultTexts {
     private DefaultTexts() {}
 
-    static String of(FieldDescriptorProtoOrBuilder field, Value value) throws MisfitException {
+    static String of(FieldDescriptorProtoOrBuilder field, Value value) throws SchemaMismatchException {
         if (value instanceof Value.Text text) {
             return field.getType() == FieldDescriptorProto.Type.TYPE_BYTES ? escaped(text.text()) : text.text();
         }
@@ -20,15 +20,15 @@ final class DefaultTexts {
                 case TYPE_BOOL, TYPE_ENUM -> word.word();
                 case TYPE_FLOAT, TYPE_DOUBLE -> fraction(word.word());
                 case TYPE_STRING, TYPE_BYTES ->
-                    throw new MisfitException(
+                    throw new SchemaMismatchException(
                             "the default value of field " + field.getName() + " must be a quoted string");
                 default -> wholeNumber(field, word.word());
             };
         }
-        throw new MisfitException("the default value of field " + field.getName() + " must be a single value");
+        throw new SchemaMismatchException("the default value of field " + field.getName() + " must be a single value");
     }
 
-    private static String wholeNumber(FieldDescriptorProtoOrBuilder field, String word) throws MisfitException {
+    private static String wholeNumber(FieldDescriptorProtoOrBuilder field, String word) throws SchemaMismatchException {
         boolean isNegative = word.startsWith("-");
         String digits = isNegative ? word.substring(1) : word;
         try {
@@ -37,7 +37,7 @@ final class DefaultTexts {
                     : new BigInteger(digits, digits.length() > 1 && digits.startsWith("0") ? 8 : 10);
             return (isNegative ? number.negate() : number).toString();
         } catch (NumberFormatException notWhole) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "the default value of field " + field.getName() + " must be an integer, not " + word);
         }
     }

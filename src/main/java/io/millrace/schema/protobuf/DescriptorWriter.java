@@ -9,7 +9,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Constant;
 import io.millrace.schema.protobuf.ProtoFile.Enumeration;
 import io.millrace.schema.protobuf.ProtoFile.Extend;
@@ -42,7 +42,7 @@ final class DescriptorWriter {
         this.fields = new FieldWriter(file.syntax().equals(ProtoFile.PROTO3), types);
     }
 
-    FileDescriptorProto file(String path) throws MisfitException {
+    FileDescriptorProto file(String path) throws SchemaMismatchException {
         FileDescriptorProto.Builder descriptor =
                 FileDescriptorProto.newBuilder().setName(path);
         if (!file.packageName().isEmpty()) {
@@ -80,15 +80,15 @@ final class DescriptorWriter {
         return descriptor.build();
     }
 
-    private Edition edition() throws MisfitException {
+    private Edition edition() throws SchemaMismatchException {
         try {
             return Edition.valueOf("EDITION_" + file.syntax());
         } catch (IllegalArgumentException unknown) {
-            throw new MisfitException("unknown edition " + file.syntax());
+            throw new SchemaMismatchException("unknown edition " + file.syntax());
         }
     }
 
-    private DescriptorProto message(String scope, Message message) throws MisfitException {
+    private DescriptorProto message(String scope, Message message) throws SchemaMismatchException {
         String name = TypeScopes.inside(scope, message.name());
         DescriptorProto.Builder descriptor = DescriptorProto.newBuilder().setName(message.name());
         OptionWriter.write(message.options(), descriptor::getOptionsBuilder);
@@ -127,7 +127,8 @@ final class DescriptorWriter {
     /** A field or a group's field, with its declaration order in the message. */
     private record Member(int place, FieldDescriptorProto.Builder field) {}
 
-    private void members(String scope, Message message, DescriptorProto.Builder descriptor) throws MisfitException {
+    private void members(String scope, Message message, DescriptorProto.Builder descriptor)
+            throws SchemaMismatchException {
         List<Member> members = new ArrayList<>();
         add(scope, message.fields(), message.groups(), members, descriptor);
         for (Oneof oneof : message.oneofs()) {
@@ -157,7 +158,7 @@ final class DescriptorWriter {
             List<Group> groups,
             List<Member> members,
             DescriptorProto.Builder descriptor)
-            throws MisfitException {
+            throws SchemaMismatchException {
         for (Field field : some) {
             if (field.isMap()) {
                 descriptor.addNestedType(fields.mapEntry(scope, field));
@@ -171,9 +172,9 @@ final class DescriptorWriter {
     }
 
     private List<FieldDescriptorProto> extensions(String scope, Extend extend, List<DescriptorProto> groups)
-            throws MisfitException {
+            throws SchemaMismatchException {
         String extendee = types.resolve(scope, extend.name())
-                .orElseThrow(() -> new MisfitException("cannot extend undefined message " + extend.name()))
+                .orElseThrow(() -> new SchemaMismatchException("cannot extend undefined message " + extend.name()))
                 .fullName();
         List<FieldDescriptorProto> extensions = new ArrayList<>();
         for (Field field : extend.fields()) {
@@ -186,7 +187,7 @@ final class DescriptorWriter {
         return extensions;
     }
 
-    private EnumDescriptorProto enumeration(Enumeration enumeration) throws MisfitException {
+    private EnumDescriptorProto enumeration(Enumeration enumeration) throws SchemaMismatchException {
         EnumDescriptorProto.Builder descriptor =
                 EnumDescriptorProto.newBuilder().setName(enumeration.name());
         OptionWriter.write(enumeration.options(), descriptor::getOptionsBuilder);
@@ -206,7 +207,7 @@ final class DescriptorWriter {
         return descriptor.build();
     }
 
-    private ServiceDescriptorProto service(Service service) throws MisfitException {
+    private ServiceDescriptorProto service(Service service) throws SchemaMismatchException {
         ServiceDescriptorProto.Builder descriptor =
                 ServiceDescriptorProto.newBuilder().setName(service.name());
         OptionWriter.write(service.options(), descriptor::getOptionsBuilder);
@@ -227,9 +228,9 @@ final class DescriptorWriter {
         return descriptor.build();
     }
 
-    private String message(String name) throws MisfitException {
+    private String message(String name) throws SchemaMismatchException {
         return types.resolve(file.packageName(), name)
-                .orElseThrow(() -> new MisfitException("a method refers to undefined message " + name))
+                .orElseThrow(() -> new SchemaMismatchException("a method refers to undefined message " + name))
                 .fullName();
     }
 }

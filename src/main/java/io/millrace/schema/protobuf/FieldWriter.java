@@ -4,7 +4,7 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
 import com.google.protobuf.DescriptorProtos.MessageOptions;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Field;
 import io.millrace.schema.protobuf.ProtoFile.Group;
 import io.millrace.schema.protobuf.ProtoFile.Message;
@@ -41,7 +41,7 @@ final class FieldWriter {
         return SCALARS.containsKey(type);
     }
 
-    FieldDescriptorProto.Builder field(String scope, Field field) throws MisfitException {
+    FieldDescriptorProto.Builder field(String scope, Field field) throws SchemaMismatchException {
         FieldDescriptorProto.Builder descriptor = FieldDescriptorProto.newBuilder()
                 .setName(field.name())
                 .setNumber(field.number())
@@ -65,20 +65,21 @@ final class FieldWriter {
         return label.isEmpty() ? Label.LABEL_OPTIONAL : Label.valueOf("LABEL_" + label.toUpperCase(Locale.ROOT));
     }
 
-    private void setType(FieldDescriptorProto.Builder descriptor, String scope, String type) throws MisfitException {
+    private void setType(FieldDescriptorProto.Builder descriptor, String scope, String type)
+            throws SchemaMismatchException {
         FieldDescriptorProto.Type scalar = SCALARS.get(type);
         if (scalar != null) {
             descriptor.setType(scalar);
             return;
         }
         TypeNames.Named named = types.resolve(scope, type)
-                .orElseThrow(() -> new MisfitException("field " + descriptor.getName() + " of " + scope
+                .orElseThrow(() -> new SchemaMismatchException("field " + descriptor.getName() + " of " + scope
                         + " has undefined type " + type + ". Check for a missing import"));
         descriptor.setType(named.type()).setTypeName(named.fullName());
     }
 
     private static void setOptions(FieldDescriptorProto.Builder descriptor, List<Option> options)
-            throws MisfitException {
+            throws SchemaMismatchException {
         for (Option option : options) {
             if (option.name().equals("default")) {
                 descriptor.setDefaultValue(DefaultTexts.of(descriptor, option.value()));
@@ -95,7 +96,7 @@ final class FieldWriter {
     }
 
     /** Builds the field of a group, which is named after the group in lower case. */
-    FieldDescriptorProto.Builder group(String scope, Group group) throws MisfitException {
+    FieldDescriptorProto.Builder group(String scope, Group group) throws SchemaMismatchException {
         String name = group.message().name().toLowerCase(Locale.ROOT);
         FieldDescriptorProto.Builder descriptor = FieldDescriptorProto.newBuilder()
                 .setName(name)
@@ -109,7 +110,7 @@ final class FieldWriter {
     }
 
     /** Builds the entry message that represents a map on the wire. */
-    DescriptorProto mapEntry(String scope, Field field) throws MisfitException {
+    DescriptorProto mapEntry(String scope, Field field) throws SchemaMismatchException {
         int comma = field.type().indexOf(',');
         FieldDescriptorProto.Builder key = entryField("key", 1);
         FieldDescriptorProto.Builder value = entryField("value", 2);

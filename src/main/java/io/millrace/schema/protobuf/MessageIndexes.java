@@ -2,7 +2,7 @@ package io.millrace.schema.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -21,20 +21,20 @@ final class MessageIndexes {
     private MessageIndexes() {}
 
     /** Reads the indexes and advances the buffer past them. */
-    static Descriptor read(FileDescriptor file, ByteBuffer bytes) throws MisfitException {
+    static Descriptor read(FileDescriptor file, ByteBuffer bytes) throws SchemaMismatchException {
         int first = varint(bytes);
         // Old .NET clients wrote plain varints, in which an odd count looks negative when decoded as zigzag.
         boolean hasSigns = (first & 1) == 0;
         int count = Math.max(1, number(first, hasSigns));
         if (count > MAX_STEPS) {
-            throw new MisfitException("the record does not start with valid message indexes");
+            throw new SchemaMismatchException("the record does not start with valid message indexes");
         }
         Descriptor message = null;
         for (int step = 0; step < count; step++) {
             int index = first == 0 ? 0 : number(varint(bytes), hasSigns);
             List<Descriptor> messages = message == null ? file.getMessageTypes() : message.getNestedTypes();
             if (index < 0 || index >= messages.size()) {
-                throw new MisfitException("the record refers to message number " + (index + 1L) + " of "
+                throw new SchemaMismatchException("the record refers to message number " + (index + 1L) + " of "
                         + (message == null ? "the schema" : message.getFullName()) + ", which defines "
                         + messages.size());
             }
@@ -50,7 +50,7 @@ final class MessageIndexes {
         return hasSign ? (varint >>> 1) ^ -(varint & 1) : varint;
     }
 
-    private static int varint(ByteBuffer bytes) throws MisfitException {
+    private static int varint(ByteBuffer bytes) throws SchemaMismatchException {
         int value = 0;
         for (int index = 0; index < MAX_VARINT_BYTES && bytes.hasRemaining(); index++) {
             byte next = bytes.get();
@@ -59,7 +59,7 @@ final class MessageIndexes {
                 return value;
             }
         }
-        throw new MisfitException("unexpected end of data in the message indexes");
+        throw new SchemaMismatchException("unexpected end of data in the message indexes");
     }
 
     static byte[] write(Descriptor message) {

@@ -7,8 +7,8 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.Names;
+import io.millrace.schema.SchemaMismatchException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -24,16 +24,16 @@ final class MessageJsonReader {
         this.wellKnown = new WellKnownReader(this, file);
     }
 
-    void read(Message.Builder message, JsonNode value) throws MisfitException {
+    void read(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!wellKnown.read(message, value)) {
             fields(message, value);
         }
     }
 
-    void fields(Message.Builder message, JsonNode value) throws MisfitException {
+    void fields(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         Descriptor type = message.getDescriptorForType();
         if (!value.isObject()) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "expected a message " + type.getFullName() + ", but found " + JsonTrees.kind(value));
         }
         Map<String, FieldDescriptor> names = new HashMap<>();
@@ -42,7 +42,7 @@ final class MessageJsonReader {
         for (Map.Entry<String, JsonNode> each : value.properties()) {
             FieldDescriptor field = names.get(each.getKey());
             if (field == null) {
-                throw new MisfitException(
+                throw new SchemaMismatchException(
                         "message " + type.getFullName() + " has no field " + each.getKey() + ". Valid fields: "
                                 + Names.list(type.getFields().stream()
                                         .map(FieldDescriptor::getName)
@@ -50,18 +50,18 @@ final class MessageJsonReader {
             }
             try {
                 field(message, field, each.getValue());
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 throw misfit.inField(each.getKey());
             }
         }
     }
 
-    private void field(Message.Builder message, FieldDescriptor field, JsonNode value) throws MisfitException {
+    private void field(Message.Builder message, FieldDescriptor field, JsonNode value) throws SchemaMismatchException {
         if (value.isNull() && !wellKnown.takesNull(field)) {
             return;
         }
         if (field.getRealContainingOneof() != null && message.hasOneof(field.getRealContainingOneof())) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "only one field of oneof " + field.getRealContainingOneof().getName() + " can be set, and "
                             + message.getOneofFieldDescriptor(field.getRealContainingOneof())
                                     .getName() + " is already set");
@@ -73,7 +73,7 @@ final class MessageJsonReader {
             for (int index = 0; index < value.size(); index++) {
                 try {
                     message.addRepeatedField(field, value(field, value.get(index)));
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.atIndex(index);
                 }
             }
@@ -82,13 +82,13 @@ final class MessageJsonReader {
         }
     }
 
-    private static void expect(boolean fits, String wanted, JsonNode value) throws MisfitException {
+    private static void expect(boolean fits, String wanted, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
-    private void map(Message.Builder message, FieldDescriptor field, JsonNode value) throws MisfitException {
+    private void map(Message.Builder message, FieldDescriptor field, JsonNode value) throws SchemaMismatchException {
         expect(value.isObject(), "an object", value);
         FieldDescriptor keyField = field.getMessageType().findFieldByNumber(1);
         FieldDescriptor valueField = field.getMessageType().findFieldByNumber(2);
@@ -100,13 +100,13 @@ final class MessageJsonReader {
                                 .setField(keyField, ScalarReader.key(keyField, entry.getKey()))
                                 .setField(valueField, value(valueField, entry.getValue()))
                                 .build());
-            } catch (MisfitException misfit) {
+            } catch (SchemaMismatchException misfit) {
                 throw misfit.inField(entry.getKey());
             }
         }
     }
 
-    Object value(FieldDescriptor field, JsonNode value) throws MisfitException {
+    Object value(FieldDescriptor field, JsonNode value) throws SchemaMismatchException {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             return ScalarReader.value(field, value);
         }
@@ -116,9 +116,10 @@ final class MessageJsonReader {
     }
 
     /** Builds the message, or throws if required proto2 fields are missing. */
-    static Message complete(DynamicMessage.Builder message) throws MisfitException {
+    static Message complete(DynamicMessage.Builder message) throws SchemaMismatchException {
         if (!message.isInitialized()) {
-            throw new MisfitException("required fields are missing: " + Names.list(message.findInitializationErrors()));
+            throw new SchemaMismatchException(
+                    "required fields are missing: " + Names.list(message.findInitializationErrors()));
         }
         return message.build();
     }

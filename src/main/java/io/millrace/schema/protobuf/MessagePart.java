@@ -1,7 +1,7 @@
 package io.millrace.schema.protobuf;
 
 import io.millrace.schema.Cell;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape;
 
 /** The column shape of a part of a Protobuf message, and the reader for its values. Immutable. */
@@ -9,6 +9,6 @@ record MessagePart(Shape shape, Reader reader) {
     /** Writes one value, as returned by Protobuf reflection, to its cell. Stateless. */
     @FunctionalInterface
     interface Reader {
-        void read(Object value, Cell cell, int level) throws MisfitException;
+        void read(Object value, Cell cell, int level) throws SchemaMismatchException;
     }
 }

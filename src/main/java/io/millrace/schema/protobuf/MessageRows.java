@@ -6,8 +6,8 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import io.millrace.schema.Cell;
 import io.millrace.schema.FramedPayload;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.RowFormat;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ final class MessageRows implements RowFormat {
         this.hasIndexes = hasIndexes;
     }
 
-    private MessagePart root() throws MisfitException {
+    private MessagePart root() throws SchemaMismatchException {
         MessagePart known = root;
         if (known == null) {
             known = new MessageShapes(file).message(type);
@@ -43,12 +43,12 @@ final class MessageRows implements RowFormat {
     }
 
     @Override
-    public Shape shape() throws MisfitException {
+    public Shape shape() throws SchemaMismatchException {
         return root().shape();
     }
 
     @Override
-    public void read(FramedPayload payload, Cell cell) throws MisfitException {
+    public void read(FramedPayload payload, Cell cell) throws SchemaMismatchException {
         ByteBuffer bytes = payload.payload().duplicate();
         if (hasIndexes && payload.headerIndexes() == null) {
             MessageIndexes.read(file, bytes);
@@ -57,7 +57,7 @@ final class MessageRows implements RowFormat {
         try {
             message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(bytes));
         } catch (IOException unreadable) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "the data is not a valid " + type.getFullName() + " message: " + unreadable.getMessage());
         }
         root().reader().read(message, cell, 0);

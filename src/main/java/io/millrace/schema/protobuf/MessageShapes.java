@@ -10,7 +10,7 @@ import io.millrace.schema.Cell;
 import io.millrace.schema.ColumnBudget;
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.JsonText;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.Shape.Decimal;
 import io.millrace.schema.Shape.Elements;
 import io.millrace.schema.Shape.Entries;
@@ -49,7 +49,7 @@ final class MessageShapes {
         this.file = file;
     }
 
-    MessagePart message(Descriptor type) throws MisfitException {
+    MessagePart message(Descriptor type) throws SchemaMismatchException {
         if (type.getFullName().equals("google.protobuf.Timestamp")) {
             return new MessagePart(Plain.INSTANT, MessageShapes::timestamp);
         }
@@ -72,7 +72,7 @@ final class MessageShapes {
         return part;
     }
 
-    private MessagePart fields(Descriptor type) throws MisfitException {
+    private MessagePart fields(Descriptor type) throws SchemaMismatchException {
         List<FieldDescriptor> descriptors = type.getFields();
         List<Field> fields = new ArrayList<>(descriptors.size());
         List<MessagePart.Reader> readers = new ArrayList<>(descriptors.size());
@@ -94,14 +94,14 @@ final class MessageShapes {
                 }
                 try {
                     readers.get(index).read(message.getField(field), place, level);
-                } catch (MisfitException misfit) {
+                } catch (SchemaMismatchException misfit) {
                     throw misfit.inField(field.getName());
                 }
             }
         });
     }
 
-    private MessagePart field(FieldDescriptor field) throws MisfitException {
+    private MessagePart field(FieldDescriptor field) throws SchemaMismatchException {
         budget.take();
         if (field.isMapField()) {
             return map(field);
@@ -122,7 +122,7 @@ final class MessageShapes {
         });
     }
 
-    private MessagePart map(FieldDescriptor field) throws MisfitException {
+    private MessagePart map(FieldDescriptor field) throws SchemaMismatchException {
         FieldDescriptor keyField = field.getMessageType().findFieldByNumber(1);
         FieldDescriptor valueField = field.getMessageType().findFieldByNumber(2);
         MessagePart keys = single(keyField);
@@ -144,7 +144,7 @@ final class MessageShapes {
         });
     }
 
-    private MessagePart single(FieldDescriptor field) throws MisfitException {
+    private MessagePart single(FieldDescriptor field) throws SchemaMismatchException {
         return switch (field.getType()) {
             case INT32, SINT32, SFIXED32 ->
                 new MessagePart(Plain.INT, (value, cell, level) -> cell.put(level, (long) (Integer) value));
@@ -188,11 +188,11 @@ final class MessageShapes {
         return text(value.getIndex() < 0 ? Integer.toString(value.getNumber()) : value.getName());
     }
 
-    private static void timestamp(Object value, Cell cell, int level) throws MisfitException {
+    private static void timestamp(Object value, Cell cell, int level) throws SchemaMismatchException {
         Message message = (Message) value;
         long seconds = number(message, 1);
         if (seconds > MOST_SECONDS || seconds < -MOST_SECONDS) {
-            throw MisfitException.ofMoment();
+            throw SchemaMismatchException.ofMoment();
         }
         cell.put(level, seconds * MICROS_IN_SECOND + Math.floorDiv(number(message, 2), 1_000));
     }
@@ -201,13 +201,13 @@ final class MessageShapes {
         return ((Number) message.getField(message.getDescriptorForType().findFieldByNumber(field))).longValue();
     }
 
-    private void json(Object value, Cell cell, int level) throws MisfitException {
+    private void json(Object value, Cell cell, int level) throws SchemaMismatchException {
         try {
             JsonText text = new JsonText();
             new MessageJsonWriter(text.generator(), JsonForm.PLAIN, file).write((Message) value);
             cell.put(level, text(text.complete()));
         } catch (IOException tooLong) {
-            throw new MisfitException(String.valueOf(tooLong.getMessage()));
+            throw new SchemaMismatchException(String.valueOf(tooLong.getMessage()));
         }
     }
 }

@@ -5,7 +5,7 @@ import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Option;
 import io.millrace.schema.protobuf.ProtoFile.Value;
 import java.util.List;
@@ -19,7 +19,7 @@ final class OptionWriter {
     private OptionWriter() {}
 
     /** @param target creates the options message lazily, so that it is absent if there are no options */
-    static void write(List<Option> options, Supplier<? extends Message.Builder> target) throws MisfitException {
+    static void write(List<Option> options, Supplier<? extends Message.Builder> target) throws SchemaMismatchException {
         for (Option option : options) {
             Message.Builder message = target.get();
             if (isKnown(message, option.name())) {
@@ -52,11 +52,11 @@ final class OptionWriter {
         target.addRepeatedField(target.getDescriptorForType().findFieldByName("uninterpreted_option"), kept.build());
     }
 
-    private static void set(Message.Builder target, String name, Option option) throws MisfitException {
+    private static void set(Message.Builder target, String name, Option option) throws SchemaMismatchException {
         int end = name.indexOf('.');
         FieldDescriptor field = target.getDescriptorForType().findFieldByName(end < 0 ? name : name.substring(0, end));
         if (field == null || field.getName().equals("uninterpreted_option")) {
-            throw new MisfitException("unknown option " + option.name());
+            throw new SchemaMismatchException("unknown option " + option.name());
         }
         if (end >= 0 && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             String rest = name.substring(end + 1);
@@ -80,7 +80,7 @@ final class OptionWriter {
     }
 
     private static Object value(Message.Builder target, FieldDescriptor field, Option option, Value value)
-            throws MisfitException {
+            throws SchemaMismatchException {
         if (value instanceof Value.Fields fields && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
             Message.Builder nested = target.newBuilderForField(field);
             for (Option each : fields.fields()) {
@@ -112,7 +112,7 @@ final class OptionWriter {
                 default -> {}
             }
         }
-        throw new MisfitException("invalid value for option " + option.name() + " of type "
+        throw new SchemaMismatchException("invalid value for option " + option.name() + " of type "
                 + field.getType().name().toLowerCase(java.util.Locale.ROOT));
     }
 }

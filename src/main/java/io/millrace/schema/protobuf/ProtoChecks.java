@@ -8,7 +8,7 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +31,7 @@ final class ProtoChecks {
         this.isProto3 = isProto3;
     }
 
-    static void check(FileDescriptor file) throws MisfitException {
+    static void check(FileDescriptor file) throws SchemaMismatchException {
         ProtoChecks checks = new ProtoChecks(file.toProto().getSyntax().equals(ProtoFile.PROTO3));
         for (Descriptor message : file.getMessageTypes()) {
             checks.message(message);
@@ -39,7 +39,7 @@ final class ProtoChecks {
         checks.enums(file.getEnumTypes());
     }
 
-    private void message(Descriptor message) throws MisfitException {
+    private void message(Descriptor message) throws SchemaMismatchException {
         DescriptorProto proto = message.toProto();
         NumberRanges reserved = new NumberRanges();
         for (DescriptorProto.ReservedRange range : proto.getReservedRangeList()) {
@@ -91,7 +91,7 @@ final class ProtoChecks {
         enums(message.getEnumTypes());
     }
 
-    private static void options(FieldDescriptor field) throws MisfitException {
+    private static void options(FieldDescriptor field) throws SchemaMismatchException {
         FieldOptions options = field.getOptions();
         boolean isMessage = field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
         require(!options.getLazy() || isMessage, field.getFullName(), "only message fields can be lazy");
@@ -102,7 +102,7 @@ final class ProtoChecks {
                 "jstype is only allowed on 64-bit integer fields");
     }
 
-    private static void proto3(FieldDescriptor field) throws MisfitException {
+    private static void proto3(FieldDescriptor field) throws SchemaMismatchException {
         String where = field.getFullName();
         require(field.toProto().getLabel() != Label.LABEL_REQUIRED, where, "required fields are not allowed in proto3");
         require(!field.hasDefaultValue(), where, "explicit default values are not allowed in proto3");
@@ -115,7 +115,7 @@ final class ProtoChecks {
     }
 
     /** Enum values are scoped as siblings of their enum, not as its children. */
-    private void enums(List<EnumDescriptor> enums) throws MisfitException {
+    private void enums(List<EnumDescriptor> enums) throws SchemaMismatchException {
         Set<String> names = new HashSet<>();
         for (EnumDescriptor enumeration : enums) {
             enumeration(enumeration);
@@ -128,7 +128,7 @@ final class ProtoChecks {
         }
     }
 
-    private void enumeration(EnumDescriptor enumeration) throws MisfitException {
+    private void enumeration(EnumDescriptor enumeration) throws SchemaMismatchException {
         require(
                 !isProto3 || enumeration.getValues().get(0).getNumber() == 0,
                 enumeration.getFullName(),
@@ -152,9 +152,9 @@ final class ProtoChecks {
         }
     }
 
-    private static void require(boolean holds, String where, String why) throws MisfitException {
+    private static void require(boolean holds, String where, String why) throws SchemaMismatchException {
         if (!holds) {
-            throw new MisfitException(where + ": " + why);
+            throw new SchemaMismatchException(where + ": " + why);
         }
     }
 }

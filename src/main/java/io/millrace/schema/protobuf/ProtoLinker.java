@@ -3,7 +3,7 @@ package io.millrace.schema.protobuf;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,18 +17,18 @@ final class ProtoLinker {
 
     /** @param referenced the referenced files by import path */
     static FileDescriptor link(String path, ProtoFile file, Map<String, FileDescriptor> referenced)
-            throws MisfitException {
+            throws SchemaMismatchException {
         List<FileDescriptor> imported = new ArrayList<>();
         Set<String> paths = new HashSet<>();
         for (ProtoFile.Import each : file.imports()) {
             if (!paths.add(each.path())) {
-                throw new MisfitException("\"" + each.path() + "\" is imported twice");
+                throw new SchemaMismatchException("\"" + each.path() + "\" is imported twice");
             }
             imported.add(
                     Optional.ofNullable(referenced.get(each.path()))
-                            .or(() -> KnownFiles.find(each.path()))
+                            .or(() -> BuiltInProtoFiles.find(each.path()))
                             .orElseThrow(
-                                    () -> new MisfitException(
+                                    () -> new SchemaMismatchException(
                                             "import \"" + each.path()
                                                     + "\" is not among the schema's references. Register that file first and add it as a reference")));
         }
@@ -36,7 +36,8 @@ final class ProtoLinker {
         try {
             return FileDescriptor.buildFrom(descriptor, imported.toArray(FileDescriptor[]::new));
         } catch (DescriptorValidationException invalid) {
-            throw new MisfitException(String.valueOf(invalid.getMessage()).replaceFirst("[.]$", ""));
+            throw new SchemaMismatchException(
+                    String.valueOf(invalid.getMessage()).replaceFirst("[.]$", ""));
         }
     }
 }

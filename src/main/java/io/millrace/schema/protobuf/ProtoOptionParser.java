@@ -1,6 +1,6 @@
 package io.millrace.schema.protobuf;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Option;
 import io.millrace.schema.protobuf.ProtoFile.Value;
 import io.millrace.schema.protobuf.ProtoTokens.Kind;
@@ -18,7 +18,7 @@ final class ProtoOptionParser {
         this.tokens = tokens;
     }
 
-    String dottedName(String what) throws MisfitException {
+    String dottedName(String what) throws SchemaMismatchException {
         StringBuilder name = new StringBuilder(tokens.take(Kind.NAME, what));
         while (tokens.skip(".")) {
             name.append('.').append(tokens.take(Kind.NAME, what));
@@ -27,12 +27,12 @@ final class ProtoOptionParser {
     }
 
     /** Parses a type name. A leading dot makes it fully qualified. */
-    String typeName() throws MisfitException {
+    String typeName() throws SchemaMismatchException {
         return (tokens.skip(".") ? "." : "") + dottedName("a type name");
     }
 
     /** Parses {@code option NAME = VALUE;}. */
-    Option statement() throws MisfitException {
+    Option statement() throws SchemaMismatchException {
         tokens.advance();
         Option option = option();
         tokens.expect(";");
@@ -40,7 +40,7 @@ final class ProtoOptionParser {
     }
 
     /** Parses the options in brackets, if there are any. */
-    List<Option> inBrackets() throws MisfitException {
+    List<Option> inBrackets() throws SchemaMismatchException {
         List<Option> options = new ArrayList<>();
         if (tokens.skip("[")) {
             do {
@@ -51,7 +51,7 @@ final class ProtoOptionParser {
         return options;
     }
 
-    private Option option() throws MisfitException {
+    private Option option() throws SchemaMismatchException {
         StringBuilder name = new StringBuilder();
         do {
             name.append(name.isEmpty() ? "" : ".");
@@ -66,7 +66,7 @@ final class ProtoOptionParser {
         return new Option(name.toString(), value());
     }
 
-    private Value value() throws MisfitException {
+    private Value value() throws SchemaMismatchException {
         if (tokens.kind() == Kind.TEXT) {
             StringBuilder text = new StringBuilder();
             while (tokens.kind() == Kind.TEXT) { // Adjacent string literals are concatenated.
@@ -91,7 +91,7 @@ final class ProtoOptionParser {
         return new Value.Word(sign + word);
     }
 
-    private Value elements() throws MisfitException {
+    private Value elements() throws SchemaMismatchException {
         List<Value> values = new ArrayList<>();
         tokens.expect("[");
         while (!tokens.skip("]")) {
@@ -107,7 +107,7 @@ final class ProtoOptionParser {
      * Parses a message in Protobuf text format, where separators between fields and the colon before a brace are
      * optional.
      */
-    private Value fields() throws MisfitException {
+    private Value fields() throws SchemaMismatchException {
         String end = tokens.is("{") ? "}" : ">";
         tokens.advance();
         List<Option> fields = new ArrayList<>();
@@ -124,7 +124,7 @@ final class ProtoOptionParser {
         return new Value.Fields(fields);
     }
 
-    private String fieldName() throws MisfitException {
+    private String fieldName() throws SchemaMismatchException {
         if (!tokens.skip("[")) {
             return tokens.take(Kind.NAME, "a field name");
         }

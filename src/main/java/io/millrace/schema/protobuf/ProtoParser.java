@@ -1,6 +1,6 @@
 package io.millrace.schema.protobuf;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Enumeration;
 import io.millrace.schema.protobuf.ProtoFile.Extend;
 import io.millrace.schema.protobuf.ProtoFile.Import;
@@ -33,11 +33,11 @@ final class ProtoParser {
         this.types = new ProtoTypeParser(tokens, options);
     }
 
-    static ProtoFile parse(String text) throws MisfitException {
+    static ProtoFile parse(String text) throws SchemaMismatchException {
         return new ProtoParser(new ProtoTokens(text)).file();
     }
 
-    private ProtoFile file() throws MisfitException {
+    private ProtoFile file() throws SchemaMismatchException {
         if (tokens.is("syntax") || tokens.is("edition")) {
             readSyntax();
         }
@@ -47,7 +47,7 @@ final class ProtoParser {
         return new ProtoFile(syntax, packageName, imports, fileOptions, messages, enums, extensions, services);
     }
 
-    private void readSyntax() throws MisfitException {
+    private void readSyntax() throws SchemaMismatchException {
         boolean isEdition = tokens.is("edition");
         tokens.advance();
         tokens.expect("=");
@@ -61,7 +61,7 @@ final class ProtoParser {
         tokens.expect(";");
     }
 
-    private void statement() throws MisfitException {
+    private void statement() throws SchemaMismatchException {
         if (tokens.skip(";")) {
             return;
         }
@@ -85,7 +85,7 @@ final class ProtoParser {
         }
     }
 
-    private void readImport() throws MisfitException {
+    private void readImport() throws SchemaMismatchException {
         tokens.advance();
         Import.Kind kind =
                 tokens.skip("public") ? Import.Kind.PUBLIC : tokens.skip("weak") ? Import.Kind.WEAK : Import.Kind.PLAIN;
@@ -93,7 +93,7 @@ final class ProtoParser {
         tokens.expect(";");
     }
 
-    private Service service() throws MisfitException {
+    private Service service() throws SchemaMismatchException {
         tokens.advance();
         String name = tokens.take(Kind.NAME, "a service name");
         List<Option> serviceOptions = new ArrayList<>();
@@ -111,7 +111,7 @@ final class ProtoParser {
         return new Service(name, serviceOptions, methods);
     }
 
-    private Method method() throws MisfitException {
+    private Method method() throws SchemaMismatchException {
         tokens.advance();
         String name = tokens.take(Kind.NAME, "a method name");
         tokens.expect("(");

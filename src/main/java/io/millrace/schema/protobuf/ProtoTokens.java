@@ -1,6 +1,6 @@
 package io.millrace.schema.protobuf;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
@@ -24,7 +24,7 @@ final class ProtoTokens {
     private int wordLine;
     private int wordColumn;
 
-    ProtoTokens(String source) throws MisfitException {
+    ProtoTokens(String source) throws SchemaMismatchException {
         this.source = source.startsWith("\uFEFF") ? source.substring(1) : source;
         advance();
     }
@@ -44,7 +44,7 @@ final class ProtoTokens {
     }
 
     /** Consumes the current token if it is the expected one. */
-    boolean skip(String expected) throws MisfitException {
+    boolean skip(String expected) throws SchemaMismatchException {
         boolean found = is(expected);
         if (found) {
             advance();
@@ -52,14 +52,14 @@ final class ProtoTokens {
         return found;
     }
 
-    void expect(String expected) throws MisfitException {
+    void expect(String expected) throws SchemaMismatchException {
         if (!skip(expected)) {
             throw unexpected("\"" + expected + "\"");
         }
     }
 
     /** Consumes and returns the current token, which must be of the given kind. */
-    String take(Kind wanted, String what) throws MisfitException {
+    String take(Kind wanted, String what) throws SchemaMismatchException {
         if (kind != wanted) {
             throw unexpected(what);
         }
@@ -68,17 +68,17 @@ final class ProtoTokens {
         return taken;
     }
 
-    MisfitException unexpected(String wanted) {
+    SchemaMismatchException unexpected(String wanted) {
         return fault("expected " + wanted + ", but found "
                 + (kind == Kind.END ? "the end of the file" : "\"" + word + "\""));
     }
 
     /** Creates an error at the position of the current token. */
-    MisfitException fault(String problem) {
-        return new MisfitException("line " + wordLine + ", column " + wordColumn + ": " + problem);
+    SchemaMismatchException fault(String problem) {
+        return new SchemaMismatchException("line " + wordLine + ", column " + wordColumn + ": " + problem);
     }
 
-    void advance() throws MisfitException {
+    void advance() throws SchemaMismatchException {
         skipBlanks();
         wordLine = line;
         wordColumn = position - lineStart + 1;
@@ -105,7 +105,7 @@ final class ProtoTokens {
         }
     }
 
-    private void skipBlanks() throws MisfitException {
+    private void skipBlanks() throws SchemaMismatchException {
         while (position < source.length()) {
             char next = source.charAt(position);
             if (next == '\n') {
@@ -125,10 +125,10 @@ final class ProtoTokens {
         }
     }
 
-    private void skipComment() throws MisfitException {
+    private void skipComment() throws SchemaMismatchException {
         int end = source.indexOf("*/", position + 2);
         if (end < 0) {
-            throw new MisfitException("line " + line + ": unterminated comment");
+            throw new SchemaMismatchException("line " + line + ": unterminated comment");
         }
         for (int index = source.indexOf('\n', position);
                 index >= 0 && index < end;
@@ -163,7 +163,7 @@ final class ProtoTokens {
         return source.substring(start, position);
     }
 
-    private byte[] quoted(char quote) throws MisfitException {
+    private byte[] quoted(char quote) throws SchemaMismatchException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         position++;
         while (position < source.length() && source.charAt(position) != quote && source.charAt(position) != '\n') {
@@ -183,7 +183,7 @@ final class ProtoTokens {
         return bytes.toByteArray();
     }
 
-    private void escaped(ByteArrayOutputStream bytes) throws MisfitException {
+    private void escaped(ByteArrayOutputStream bytes) throws SchemaMismatchException {
         char next = position < source.length() ? source.charAt(position++) : '\n';
         int simple = "abfnrtv\\'\"?".indexOf(next);
         if (simple >= 0) {
@@ -204,7 +204,7 @@ final class ProtoTokens {
         }
     }
 
-    private int digits(int most, int radix) throws MisfitException {
+    private int digits(int most, int radix) throws SchemaMismatchException {
         int start = position;
         int value = 0;
         while (position < source.length()

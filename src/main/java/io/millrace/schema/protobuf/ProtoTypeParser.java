@@ -1,6 +1,6 @@
 package io.millrace.schema.protobuf;
 
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.protobuf.ProtoFile.Constant;
 import io.millrace.schema.protobuf.ProtoFile.Enumeration;
 import io.millrace.schema.protobuf.ProtoFile.Extend;
@@ -29,12 +29,12 @@ final class ProtoTypeParser {
         this.options = options;
     }
 
-    Message message() throws MisfitException {
+    Message message() throws SchemaMismatchException {
         tokens.advance();
         return body(tokens.take(Kind.NAME, "a message name"));
     }
 
-    private Message body(String name) throws MisfitException {
+    private Message body(String name) throws SchemaMismatchException {
         if (++depth > MAX_DEPTH) {
             throw tokens.fault("messages are nested more than " + MAX_DEPTH + " levels deep");
         }
@@ -59,7 +59,7 @@ final class ProtoTypeParser {
     }
 
     /** Parses one statement of a message, and returns the declaration index of the next field. */
-    private int statement(Message message, int place) throws MisfitException {
+    private int statement(Message message, int place) throws SchemaMismatchException {
         if (tokens.skip(";")) {
             return place;
         }
@@ -81,7 +81,7 @@ final class ProtoTypeParser {
         return place;
     }
 
-    private int oneof(Message message, int firstPlace) throws MisfitException {
+    private int oneof(Message message, int firstPlace) throws SchemaMismatchException {
         tokens.advance();
         Oneof oneof = new Oneof(
                 tokens.take(Kind.NAME, "a oneof name"), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -104,7 +104,7 @@ final class ProtoTypeParser {
     }
 
     /** Parses a field or a group. */
-    private int member(List<Field> fields, List<Group> groups, int place) throws MisfitException {
+    private int member(List<Field> fields, List<Group> groups, int place) throws SchemaMismatchException {
         String label = "";
         if (tokens.is("optional") || tokens.is("required") || tokens.is("repeated")) {
             label = tokens.word();
@@ -127,7 +127,7 @@ final class ProtoTypeParser {
         return place + 1;
     }
 
-    private String mapType() throws MisfitException {
+    private String mapType() throws SchemaMismatchException {
         String name = options.typeName();
         if (!tokens.skip("<")) {
             return name; // A message type may be named "map".
@@ -139,12 +139,12 @@ final class ProtoTypeParser {
         return "map<" + key + ", " + value + ">";
     }
 
-    private int fieldNumber() throws MisfitException {
+    private int fieldNumber() throws SchemaMismatchException {
         tokens.expect("=");
         return number(1, ProtoFile.MAX_NUMBER);
     }
 
-    private int number(int least, int most) throws MisfitException {
+    private int number(int least, int most) throws SchemaMismatchException {
         boolean isNegative = tokens.skip("-");
         long number = wholeNumber(tokens.kind() == Kind.NUMBER ? tokens.word() : "");
         number = isNegative ? -number : number;
@@ -167,7 +167,7 @@ final class ProtoTypeParser {
         }
     }
 
-    private Reserved reserved() throws MisfitException {
+    private Reserved reserved() throws SchemaMismatchException {
         tokens.advance();
         Reserved reserved = new Reserved(new ArrayList<>(), new ArrayList<>());
         do {
@@ -182,7 +182,7 @@ final class ProtoTypeParser {
         return reserved;
     }
 
-    private ExtensionRange extensionRange() throws MisfitException {
+    private ExtensionRange extensionRange() throws SchemaMismatchException {
         tokens.advance();
         List<Range> ranges = new ArrayList<>();
         do {
@@ -193,7 +193,7 @@ final class ProtoTypeParser {
         return range;
     }
 
-    private Range range(int least, int most) throws MisfitException {
+    private Range range(int least, int most) throws SchemaMismatchException {
         int first = number(least, most);
         if (!tokens.skip("to")) {
             return new Range(first, first, true);
@@ -201,7 +201,7 @@ final class ProtoTypeParser {
         return new Range(first, tokens.skip("max") ? Integer.MAX_VALUE : number(first, most), false);
     }
 
-    Extend extend() throws MisfitException {
+    Extend extend() throws SchemaMismatchException {
         tokens.advance();
         Extend extend = new Extend(options.typeName(), new ArrayList<>(), new ArrayList<>());
         tokens.expect("{");
@@ -214,7 +214,7 @@ final class ProtoTypeParser {
         return extend;
     }
 
-    Enumeration enumeration() throws MisfitException {
+    Enumeration enumeration() throws SchemaMismatchException {
         tokens.advance();
         Enumeration enumeration = new Enumeration(
                 tokens.take(Kind.NAME, "an enum name"), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());

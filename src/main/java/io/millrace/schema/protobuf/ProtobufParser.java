@@ -3,10 +3,10 @@ package io.millrace.schema.protobuf;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.ReferenceLookup;
 import io.millrace.schema.ReferencedSchemas;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaText;
 import java.util.Base64;
 import java.util.HashMap;
@@ -27,15 +27,16 @@ public final class ProtobufParser {
      *
      * @param strict whether to enforce the rules of {@code protoc}
      */
-    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict) throws MisfitException {
+    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict)
+            throws SchemaMismatchException {
         Map<String, FileDescriptor> referenced = new HashMap<>();
         for (Map.Entry<String, SchemaText> reference :
                 ReferencedSchemas.of(text, lookup).entrySet()) {
             ProtoFile file = file(reference.getValue().text());
             try {
                 referenced.put(reference.getKey(), ProtoLinker.link(reference.getKey(), file, referenced));
-            } catch (MisfitException misfit) {
-                throw new MisfitException("in reference " + reference.getKey() + ": " + misfit.getMessage());
+            } catch (SchemaMismatchException misfit) {
+                throw new SchemaMismatchException("in reference " + reference.getKey() + ": " + misfit.getMessage());
             }
         }
         ProtoFile file = file(text.text());
@@ -46,9 +47,9 @@ public final class ProtobufParser {
         return new ProtobufSchema(file, linked, text.references(), Map.copyOf(referenced), ProtoText.of(file));
     }
 
-    private static ProtoFile file(String text) throws MisfitException {
+    private static ProtoFile file(String text) throws SchemaMismatchException {
         if (text.isBlank()) {
-            throw new MisfitException("the schema is empty");
+            throw new SchemaMismatchException("the schema is empty");
         }
         if (!BASE64.matcher(text).matches()) {
             return ProtoParser.parse(text);
@@ -57,7 +58,8 @@ public final class ProtobufParser {
             byte[] bytes = Base64.getMimeDecoder().decode(text);
             return new DescriptorReader(FileDescriptorProto.parseFrom(bytes)).read();
         } catch (IllegalArgumentException | InvalidProtocolBufferException neither) {
-            throw new MisfitException("the schema is neither a .proto file nor a Base64-encoded FileDescriptorProto");
+            throw new SchemaMismatchException(
+                    "the schema is neither a .proto file nor a Base64-encoded FileDescriptorProto");
         }
     }
 }

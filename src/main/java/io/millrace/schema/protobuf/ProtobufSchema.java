@@ -6,17 +6,17 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.schema.FramedPayload;
 import io.millrace.schema.JsonForm;
 import io.millrace.schema.JsonText;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.Names;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.RowFormat;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaReference;
 import io.millrace.schema.SchemaType;
 import java.io.IOException;
@@ -77,7 +77,7 @@ final class ProtobufSchema implements ParsedSchema {
             ProtoFile normal = new ProtoNormalForm(file, linked).file();
             FileDescriptor relinked = ProtoLinker.link(linked.getName(), normal, referenced);
             return new ProtobufSchema(normal, relinked, ordered, referenced, ProtoText.ofNormalForm(normal));
-        } catch (MisfitException impossible) {
+        } catch (SchemaMismatchException impossible) {
             throw new IllegalStateException("The canonical form of the schema is invalid: " + canonical, impossible);
         }
     }
@@ -101,7 +101,7 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public List<String> problemsReading(ParsedSchema writer) {
-        return new ProtobufRules().problems(linked, ((ProtobufSchema) writer).linked);
+        return new ProtobufCompatibility().problems(linked, ((ProtobufSchema) writer).linked);
     }
 
     @Override
@@ -111,7 +111,7 @@ final class ProtobufSchema implements ParsedSchema {
         try {
             Descriptor type = MessageIndexes.read(linked, indexes == null ? payload : indexes.duplicate());
             return Outcome.done(json(DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload)), form));
-        } catch (MisfitException | IOException unreadable) {
+        } catch (SchemaMismatchException | IOException unreadable) {
             return withoutIndexes(framed.payload().duplicate(), form)
                     .map(Outcome::done)
                     .orElseGet(() -> Outcome.refused(
@@ -122,13 +122,13 @@ final class ProtobufSchema implements ParsedSchema {
 
     /** A payload without message indexes, as KafkaJS writes it, holds the first message. */
     @Override
-    public RowFormat rows(FramedPayload framed) throws MisfitException {
+    public RowFormat rows(FramedPayload framed) throws SchemaMismatchException {
         ByteBuffer indexes = framed.headerIndexes();
         ByteBuffer bytes = (indexes == null ? framed.payload() : indexes).duplicate();
         try {
             Descriptor type = MessageIndexes.read(linked, bytes);
             return rows.computeIfAbsent(type, message -> new MessageRows(message, linked, true));
-        } catch (MisfitException noWay) {
+        } catch (SchemaMismatchException noWay) {
             if (withoutIndexes(framed.payload(), JsonForm.PLAIN).isEmpty()) {
                 throw noWay;
             }
@@ -176,24 +176,24 @@ final class ProtobufSchema implements ParsedSchema {
                     .put(indexes)
                     .put(bytes)
                     .array());
-        } catch (MisfitException misfit) {
+        } catch (SchemaMismatchException misfit) {
             return Outcome.refused(
                     Reason.INVALID_RECORD,
-                    "The value does not match " + described() + ": " + Quoted.ended(misfit.getMessage()));
+                    "The value does not match " + described() + ": " + EmbeddedMessage.ended(misfit.getMessage()));
         }
     }
 
     /** Returns the message type that the value names, and removes that property. Defaults to the first message. */
-    private Descriptor messageOf(JsonNode value) throws MisfitException {
+    private Descriptor messageOf(JsonNode value) throws SchemaMismatchException {
         if (linked.getMessageTypes().isEmpty()) {
-            throw new MisfitException("the schema defines no message");
+            throw new SchemaMismatchException("the schema defines no message");
         }
         if (!(value instanceof ObjectNode object) || !object.has(TYPE)) {
             return linked.getMessageTypes().get(0);
         }
         JsonNode name = object.remove(TYPE);
         return KnownMessages.find(linked.getMessageTypes(), name.asText())
-                .orElseThrow(() -> new MisfitException("unknown message " + name.asText() + ". Valid messages: "
+                .orElseThrow(() -> new SchemaMismatchException("unknown message " + name.asText() + ". Valid messages: "
                         + Names.list(linked.getMessageTypes().stream()
                                 .map(Descriptor::getFullName)
                                 .toList())));

@@ -7,8 +7,8 @@ import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.Names;
+import io.millrace.schema.SchemaMismatchException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Base64;
@@ -21,17 +21,17 @@ final class ScalarReader {
     private ScalarReader() {}
 
     /** Map keys of every type are strings in JSON. */
-    static Object key(FieldDescriptor field, String key) throws MisfitException {
+    static Object key(FieldDescriptor field, String key) throws SchemaMismatchException {
         if (field.getType() == FieldDescriptor.Type.BOOL) {
             if (!key.equals("true") && !key.equals("false")) {
-                throw new MisfitException("the key must be true or false");
+                throw new SchemaMismatchException("the key must be true or false");
             }
             return key.equals("true");
         }
         return value(field, TextNode.valueOf(key));
     }
 
-    static Object value(FieldDescriptor field, JsonNode value) throws MisfitException {
+    static Object value(FieldDescriptor field, JsonNode value) throws SchemaMismatchException {
         return switch (field.getType()) {
             case INT32, SINT32, SFIXED32 ->
                 whole(value, BigInteger.valueOf(Integer.MIN_VALUE), BigInteger.valueOf(Integer.MAX_VALUE))
@@ -57,13 +57,13 @@ final class ScalarReader {
         };
     }
 
-    private static void expect(boolean fits, String wanted, JsonNode value) throws MisfitException {
+    private static void expect(boolean fits, String wanted, JsonNode value) throws SchemaMismatchException {
         if (!fits) {
-            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
-    private static BigInteger whole(JsonNode value, BigInteger least, BigInteger most) throws MisfitException {
+    private static BigInteger whole(JsonNode value, BigInteger least, BigInteger most) throws SchemaMismatchException {
         String wanted = "an integer from " + least + " to " + most;
         expect(value.isNumber() || value.isTextual(), wanted, value);
         try {
@@ -73,31 +73,31 @@ final class ScalarReader {
             expect(whole.compareTo(least) >= 0 && whole.compareTo(most) <= 0, wanted, value);
             return whole;
         } catch (ArithmeticException | NumberFormatException notWhole) {
-            throw new MisfitException("expected " + wanted + ", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected " + wanted + ", but found " + JsonTrees.kind(value));
         }
     }
 
-    private static double fraction(JsonNode value) throws MisfitException {
+    private static double fraction(JsonNode value) throws SchemaMismatchException {
         expect(value.isNumber() || value.isTextual(), "a number", value);
         try {
             return value.isNumber() ? value.doubleValue() : Double.parseDouble(value.textValue());
         } catch (NumberFormatException notNumber) {
-            throw new MisfitException("expected a number, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected a number, but found " + JsonTrees.kind(value));
         }
     }
 
     /** Accepts both standard and URL-safe Base64. */
-    private static ByteString bytes(JsonNode value) throws MisfitException {
+    private static ByteString bytes(JsonNode value) throws SchemaMismatchException {
         expect(value.isTextual(), "Base64-encoded bytes", value);
         try {
             String text = value.textValue().replace('-', '+').replace('_', '/');
             return ByteString.copyFrom(Base64.getDecoder().decode(text));
         } catch (IllegalArgumentException notBase64) {
-            throw new MisfitException("expected Base64-encoded bytes, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected Base64-encoded bytes, but found " + JsonTrees.kind(value));
         }
     }
 
-    private static EnumValueDescriptor constant(EnumDescriptor type, JsonNode value) throws MisfitException {
+    private static EnumValueDescriptor constant(EnumDescriptor type, JsonNode value) throws SchemaMismatchException {
         if (value.isNull()) {
             return type.getValues().get(0); // The only value of NullValue. Other enums do not get here with null.
         }
@@ -109,7 +109,7 @@ final class ScalarReader {
         }
         EnumValueDescriptor named = value.isTextual() ? type.findValueByName(value.textValue()) : null;
         if (named == null) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     JsonTrees.kind(value) + " is not a value of enum " + type.getFullName() + ". Valid values: "
                             + Names.list(type.getValues().stream()
                                     .map(EnumValueDescriptor::getName)

@@ -8,7 +8,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import io.millrace.schema.JsonTrees;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -47,7 +47,7 @@ final class WellKnownReader {
      * Reads the message if it is a well-known type. A timestamp or duration may also be given as an object of its
      * fields.
      */
-    boolean read(Message.Builder message, JsonNode value) throws MisfitException {
+    boolean read(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         String name = message.getDescriptorForType().getFullName();
         if (!WellKnownWriter.hasOwnJson(name)) {
             return false;
@@ -78,24 +78,24 @@ final class WellKnownReader {
         return message.getDescriptorForType().findFieldByNumber(number);
     }
 
-    private static boolean timestamp(Message.Builder message, String text) throws MisfitException {
+    private static boolean timestamp(Message.Builder message, String text) throws SchemaMismatchException {
         try {
             Instant moment = OffsetDateTime.parse(text).toInstant();
             message.setField(field(message, 1), moment.getEpochSecond()).setField(field(message, 2), moment.getNano());
             return true;
         } catch (DateTimeException unreadable) {
-            throw new MisfitException(
+            throw new SchemaMismatchException(
                     "expected a timestamp such as 2026-12-31T23:59:59.5Z, but found \"" + text + "\"");
         }
     }
 
-    private static boolean duration(Message.Builder message, String text) throws MisfitException {
+    private static boolean duration(Message.Builder message, String text) throws SchemaMismatchException {
         if (!text.matches("-?[0-9]{1,12}([.][0-9]{1,9})?s")) {
-            throw new MisfitException("expected a duration such as 1.5s, but found \"" + text + "\"");
+            throw new SchemaMismatchException("expected a duration such as 1.5s, but found \"" + text + "\"");
         }
         BigDecimal seconds = new BigDecimal(text.substring(0, text.length() - 1));
         if (seconds.abs().compareTo(MAX_SECONDS) > 0) {
-            throw new MisfitException("a duration cannot exceed " + MAX_SECONDS + " seconds");
+            throw new SchemaMismatchException("a duration cannot exceed " + MAX_SECONDS + " seconds");
         }
         BigDecimal whole = seconds.setScale(0, RoundingMode.DOWN);
         message.setField(field(message, 1), whole.longValue())
@@ -113,16 +113,16 @@ final class WellKnownReader {
         return true;
     }
 
-    private void any(Message.Builder message, JsonNode value) throws MisfitException {
+    private void any(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!(value instanceof ObjectNode object)) {
-            throw new MisfitException("expected an object with \"@type\", but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected an object with \"@type\", but found " + JsonTrees.kind(value));
         }
         if (object.isEmpty()) {
             return;
         }
         String url = object.path("@type").asText();
         Descriptor type = KnownMessages.find(file, url.substring(url.lastIndexOf('/') + 1))
-                .orElseThrow(() -> new MisfitException(
+                .orElseThrow(() -> new SchemaMismatchException(
                         "\"@type\" refers to message \"" + url + "\", which is not defined in the schema"));
         DynamicMessage.Builder held = DynamicMessage.newBuilder(type);
         if (WellKnownWriter.hasOwnJson(type.getFullName())) {
@@ -134,9 +134,9 @@ final class WellKnownReader {
                 .setField(field(message, 2), MessageJsonReader.complete(held).toByteString());
     }
 
-    private void struct(Message.Builder message, JsonNode value) throws MisfitException {
+    private void struct(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!value.isObject()) {
-            throw new MisfitException("expected an object, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected an object, but found " + JsonTrees.kind(value));
         }
         FieldDescriptor entries = field(message, 1);
         for (Map.Entry<String, JsonNode> entry : value.properties()) {
@@ -147,16 +147,16 @@ final class WellKnownReader {
         }
     }
 
-    private void elements(Message.Builder message, JsonNode value) throws MisfitException {
+    private void elements(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         if (!value.isArray()) {
-            throw new MisfitException("expected an array, but found " + JsonTrees.kind(value));
+            throw new SchemaMismatchException("expected an array, but found " + JsonTrees.kind(value));
         }
         for (JsonNode element : value) {
             message.addRepeatedField(field(message, 1), messages.value(field(message, 1), element));
         }
     }
 
-    private void anyValue(Message.Builder message, JsonNode value) throws MisfitException {
+    private void anyValue(Message.Builder message, JsonNode value) throws SchemaMismatchException {
         int kind = switch (value.getNodeType()) {
             case NUMBER -> 2;
             case STRING -> 3;

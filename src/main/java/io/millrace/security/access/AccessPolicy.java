@@ -11,6 +11,6 @@ import java.util.stream.Collectors;
  */
 public record AccessPolicy(Set<String> superUsers, boolean openWithoutRules) {
     public AccessPolicy {
-        superUsers = superUsers.stream().map(PrincipalWords::read).collect(Collectors.toUnmodifiableSet());
+        superUsers = superUsers.stream().map(PrincipalParser::read).collect(Collectors.toUnmodifiableSet());
     }
 }

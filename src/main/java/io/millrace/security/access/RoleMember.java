@@ -1,6 +1,6 @@
 package io.millrace.security.access;
 
-import io.millrace.common.text.Blanks;
+import io.millrace.common.text.Whitespace;
 import java.util.Optional;
 
 /**
@@ -20,28 +20,28 @@ public record RoleMember(String role, String member) {
      * Returns the membership that an ACL expresses, or empty if the ACL is not about a role or {@link #complaint}
      * rejects it.
      */
-    public static Optional<RoleMember> of(AccessRule rule) {
+    public static Optional<RoleMember> of(AclEntry rule) {
         return isAboutRole(rule) && complaint(rule).isEmpty()
                 ? Optional.of(new RoleMember(rule.pattern().name().substring(Roles.TYPE.length()), rule.principal()))
                 : Optional.empty();
     }
 
     /** Validates a new ACL as a role membership and returns the error message, if any. */
-    public static Optional<String> complaint(AccessRule rule) {
+    public static Optional<String> complaint(AclEntry rule) {
         if (!isAboutRole(rule)) {
             return Optional.empty();
         }
         if (rule.pattern().prefixed()
                 || rule.operation() != Operation.ALL
                 || !rule.allows()
-                || !rule.host().equals(AccessRule.ANY_HOST)) {
+                || !rule.host().equals(AclEntry.ANY_HOST)) {
             return Optional.of("Invalid role assignment: the ACL on "
                     + rule.pattern().name() + " must use a LITERAL pattern and allow ALL operations from all hosts.");
         }
         return new RoleMember(rule.pattern().name().substring(Roles.TYPE.length()), rule.principal()).complaint();
     }
 
-    private static boolean isAboutRole(AccessRule rule) {
+    private static boolean isAboutRole(AclEntry rule) {
         return rule.pattern().kind() == ResourceKind.USER
                 && rule.pattern().name().startsWith(Roles.TYPE);
     }
@@ -54,12 +54,13 @@ public record RoleMember(String role, String member) {
             return Optional.of("A role name must be 1 to " + MAX_LENGTH
                     + " characters long and must not contain '*' or control characters.");
         }
-        if (member.equals(AccessRule.EVERYBODY)) {
-            return Optional.of("A role cannot be assigned to all users. Create the ACLs for " + AccessRule.EVERYBODY
-                    + " instead.");
+        if (member.equals(AclEntry.EVERYBODY)) {
+            return Optional.of(
+                    "A role cannot be assigned to all users. Create the ACLs for " + AclEntry.EVERYBODY + " instead.");
         }
         boolean isUser = member.startsWith("User:") && member.length() > "User:".length();
-        boolean isGroup = member.startsWith(Identities.GROUP) && member.length() > Identities.GROUP.length();
+        boolean isGroup =
+                member.startsWith(CallerPrincipals.GROUP) && member.length() > CallerPrincipals.GROUP.length();
         return (isUser || isGroup) && member.length() <= MAX_LENGTH
                 ? Optional.empty()
                 : Optional.of("Cannot assign a role to '" + member
@@ -72,7 +73,7 @@ public record RoleMember(String role, String member) {
      * revoked.
      */
     public Optional<String> complaintOfGrant() {
-        return complaint().or(() -> Blanks.complaint(role)).or(() -> PrincipalWords.complaint(member));
+        return complaint().or(() -> Whitespace.complaint(role)).or(() -> PrincipalParser.complaint(member));
     }
 
     @Override
@@ -81,11 +82,11 @@ public record RoleMember(String role, String member) {
     }
 
     /** Returns the ACL that represents this membership in the Kafka protocol. */
-    public AccessRule asRule() {
-        return new AccessRule(
+    public AclEntry asRule() {
+        return new AclEntry(
                 new ResourcePattern(ResourceKind.USER, Roles.TYPE + role, false),
                 member,
-                AccessRule.ANY_HOST,
+                AclEntry.ANY_HOST,
                 Operation.ALL,
                 true);
     }

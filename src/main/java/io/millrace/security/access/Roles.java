@@ -28,7 +28,7 @@ public record Roles(Map<String, Set<String>> members) {
     static final String TYPE = "Role:";
 
     /** Returns the role memberships that the ACLs express. */
-    public static Roles of(List<AccessRule> rules) {
+    public static Roles of(List<AclEntry> rules) {
         return new Roles(rules.stream()
                 .flatMap(rule -> RoleMember.of(rule).stream())
                 .collect(groupingBy(RoleMember::role, mapping(RoleMember::member, toSet()))));
@@ -87,14 +87,14 @@ public record Roles(Map<String, Set<String>> members) {
     /** Returns the user or group through which the caller has the role that the principal names. */
     public Optional<String> through(String principal, Caller caller) {
         return isRole(principal)
-                ? Identities.ofLogin(caller).stream()
+                ? CallerPrincipals.ofLogin(caller).stream()
                         .filter(of(principal.substring(TYPE.length()))::contains)
                         .min(String::compareTo)
                 : Optional.empty();
     }
 
     /** Returns the memberships as ACLs, which is how the Kafka protocol represents them. */
-    public List<AccessRule> asRules() {
+    public List<AclEntry> asRules() {
         return members.entrySet().stream()
                 .flatMap(role -> role.getValue().stream().map(member -> new RoleMember(role.getKey(), member).asRule()))
                 .toList();

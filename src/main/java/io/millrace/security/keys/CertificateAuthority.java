@@ -24,8 +24,8 @@ public record CertificateAuthority(Identity identity) {
     /** Creates a CA with a new key. */
     public static CertificateAuthority create(String name, Instant now, Duration lifetime) {
         KeyPair keys = newKeys();
-        CertificateForm form =
-                CertificateForm.ofAuthority(name, keys.getPublic(), now.minus(EARLIER), now.plus(lifetime));
+        UnsignedCertificate form =
+                UnsignedCertificate.ofAuthority(name, keys.getPublic(), now.minus(EARLIER), now.plus(lifetime));
         X509Certificate certificate = form.signBy(keys.getPrivate());
         return new CertificateAuthority(new Identity(keys.getPrivate(), List.of(certificate)));
     }
@@ -58,8 +58,8 @@ public record CertificateAuthority(Identity identity) {
      */
     public Identity issue(String name, List<String> addresses, Instant now, Duration lifetime) {
         KeyPair keys = newKeys();
-        CertificateForm form =
-                CertificateForm.ofMember(name, addresses, keys.getPublic(), now.minus(EARLIER), now.plus(lifetime));
+        UnsignedCertificate form =
+                UnsignedCertificate.ofMember(name, addresses, keys.getPublic(), now.minus(EARLIER), now.plus(lifetime));
         return new Identity(keys.getPrivate(), List.of(form.signBy(identity)));
     }
 

@@ -1,6 +1,6 @@
 package io.millrace.security.keys;
 
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -122,7 +122,8 @@ final class KeyFile {
             throw new UnusableKeysException(
                     wrongPassword
                             ? "Cannot open " + origin + ": the password in " + prefix + ".password is incorrect."
-                            : "Cannot read " + origin + " as a keystore: " + Quoted.ended(unreadable.getMessage()),
+                            : "Cannot read " + origin + " as a keystore: "
+                                    + EmbeddedMessage.ended(unreadable.getMessage()),
                     unreadable);
         }
     }

@@ -1,6 +1,6 @@
 package io.millrace.security.keys;
 
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,7 +79,7 @@ public record KeySource(
             return new KeyFile(origin(), prefix, type, password, Files.readAllBytes(Path.of(location)));
         } catch (IOException unreadable) {
             throw new UnusableKeysException(
-                    "Cannot read " + origin() + ": " + FileReasons.of(unreadable) + ".", unreadable);
+                    "Cannot read " + origin() + ": " + FileErrorMessages.of(unreadable) + ".", unreadable);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.millrace.security.keys;
 
-import io.millrace.common.Quoted;
+import io.millrace.common.EmbeddedMessage;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -35,7 +35,7 @@ public final class KeyStores {
             return factory;
         } catch (GeneralSecurityException unusable) {
             throw new UnusableKeysException(
-                    "The keys cannot be used for TLS: " + Quoted.ended(unusable.getMessage()), unusable);
+                    "The keys cannot be used for TLS: " + EmbeddedMessage.ended(unusable.getMessage()), unusable);
         }
     }
 
@@ -51,7 +51,7 @@ public final class KeyStores {
             return factory;
         } catch (GeneralSecurityException unusable) {
             throw new UnusableKeysException(
-                    "Cannot load the trusted certificates: " + Quoted.ended(unusable.getMessage()), unusable);
+                    "Cannot load the trusted certificates: " + EmbeddedMessage.ended(unusable.getMessage()), unusable);
         }
     }
 

@@ -119,7 +119,7 @@ public final class PemText {
         List<Identity> identities = new ArrayList<>();
         for (PemBlock block : blocks) {
             if (block.isPrivateKey()) {
-                PrivateKey key = new PrivateKeyForms(origin, password).read(block);
+                PrivateKey key = new PrivateKeyParser(origin, password).read(block);
                 identities.add(Identity.of(origin, key, certificates));
             }
         }

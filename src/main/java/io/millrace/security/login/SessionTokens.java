@@ -26,14 +26,14 @@ public final class SessionTokens {
     /**
      * A valid session. Immutable.
      *
-     * @param owner the owner key under which {@link EndedSessions} revokes this session
+     * @param owner the owner key under which {@link RevokedSessions} revokes this session
      */
     public record Session(String user, String owner, long endMs) {}
 
-    private final KnownUsers known;
+    private final ListenerUserDirectory known;
     private final Clock clock;
 
-    public SessionTokens(KnownUsers known, Clock clock) {
+    public SessionTokens(ListenerUserDirectory known, Clock clock) {
         this.known = known;
         this.clock = clock;
     }

@@ -12,10 +12,10 @@ public final class Users {
 
     private final String secret;
     private final PersistentMap<String, List<ScramCredential>> credentials;
-    private final EndedSessions ended;
+    private final RevokedSessions ended;
 
     /** Created on first authentication: users change one at a time, and many instances are never queried. */
-    private volatile @Nullable Strangers strangers;
+    private volatile @Nullable DecoyCredentials decoyCredentials;
 
     /**
      * Creates a set of users.
@@ -23,10 +23,10 @@ public final class Users {
      * @param secret the cluster secret, known only to the brokers; empty until the first user exists
      */
     public Users(String secret, Map<String, List<ScramCredential>> credentials) {
-        this(secret, credentials, EndedSessions.NONE);
+        this(secret, credentials, RevokedSessions.NONE);
     }
 
-    private Users(String secret, Map<String, List<ScramCredential>> credentials, EndedSessions ended) {
+    private Users(String secret, Map<String, List<ScramCredential>> credentials, RevokedSessions ended) {
         this.secret = secret;
         this.credentials = PersistentMap.copyOf(credentials);
         this.ended = ended;
@@ -44,18 +44,18 @@ public final class Users {
         return like(new Users(changed, credentials, ended));
     }
 
-    public Users withEnded(EndedSessions changed) {
+    public Users withEnded(RevokedSessions changed) {
         return like(new Users(secret, credentials, changed));
     }
 
     /** Unchanged credentials have the same decoys. */
     private Users like(Users changed) {
-        changed.strangers = strangers;
+        changed.decoyCredentials = decoyCredentials;
         return changed;
     }
 
     /** Returns the revoked browser sessions. */
-    public EndedSessions ended() {
+    public RevokedSessions ended() {
         return ended;
     }
 
@@ -101,11 +101,11 @@ public final class Users {
         return secret.isEmpty() ? ownSecret : secret;
     }
 
-    private Strangers strangers() {
-        Strangers made = strangers;
+    private DecoyCredentials strangers() {
+        DecoyCredentials made = decoyCredentials;
         if (made == null) {
-            made = new Strangers(credentials.values());
-            strangers = made;
+            made = new DecoyCredentials(credentials.values());
+            decoyCredentials = made;
         }
         return made;
     }

@@ -17,7 +17,7 @@ import java.util.Locale;
 public record TlsSettings(
         KeySource keys,
         KeySource trust,
-        ClientCertificates clients,
+        ClientAuthMode clients,
         PrincipalMapping names,
         List<String> protocols,
         List<String> cipherSuites,
@@ -42,7 +42,7 @@ public record TlsSettings(
         return new TlsSettings(
                 keys(port),
                 trust(port),
-                ClientCertificates.valueOf(clients.trim().toUpperCase(Locale.ROOT)),
+                ClientAuthMode.valueOf(clients.trim().toUpperCase(Locale.ROOT)),
                 PrincipalMapping.of(port.text("ssl.principal.mapping.rules").orElse("DEFAULT")),
                 port.texts("ssl.enabled.protocols"),
                 port.texts("ssl.cipher.suites"),

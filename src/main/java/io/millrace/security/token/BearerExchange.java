@@ -25,7 +25,7 @@ public final class BearerExchange implements LoginExchange {
     private static final Pattern TOKEN = Pattern.compile("auth=(?i:bearer) +([-_.A-Za-z0-9]+)");
     private static final String INVALID_TOKEN = "{\"status\":\"invalid_token\"}";
 
-    private final TokenCheck check;
+    private final TokenValidator check;
     private final Supplier<KeySet> keys;
     private final Clock clock;
 
@@ -34,7 +34,7 @@ public final class BearerExchange implements LoginExchange {
      *
      * @param keys supplies the identity provider's current keys; called on every use
      */
-    public BearerExchange(TokenCheck check, Supplier<KeySet> keys, Clock clock) {
+    public BearerExchange(TokenValidator check, Supplier<KeySet> keys, Clock clock) {
         this.check = check;
         this.keys = keys;
         this.clock = clock;
@@ -59,14 +59,14 @@ public final class BearerExchange implements LoginExchange {
                 || !message.endsWith(SEPARATOR + SEPARATOR)) {
             return new Refused("", "invalid SASL/OAUTHBEARER message");
         }
-        TokenVerdict verdict = check.of(token.get(), keys.get());
-        if (verdict instanceof TokenVerdict.UnknownKey unknown) {
+        TokenValidationResult verdict = check.of(token.get(), keys.get());
+        if (verdict instanceof TokenValidationResult.UnknownKey unknown) {
             return new Later(objection(unknown.otherwise()));
         }
-        if (verdict instanceof TokenVerdict.Refused refused) {
+        if (verdict instanceof TokenValidationResult.Refused refused) {
             return objection(refused);
         }
-        TokenOwner owner = ((TokenVerdict.Accepted) verdict).owner();
+        TokenOwner owner = ((TokenValidationResult.Accepted) verdict).owner();
         if (!header.equals("n,,")
                 && !plain(header.substring(4, header.length() - 1)).equals(owner.name())) {
             return new Refused(owner.name(), "the authorization ID differs from the token's principal");
@@ -79,7 +79,7 @@ public final class BearerExchange implements LoginExchange {
         return name.replace("=2C", ",").replace("=3D", "=");
     }
 
-    private static Objection objection(TokenVerdict.Refused refused) {
+    private static Objection objection(TokenValidationResult.Refused refused) {
         return new Objection(INVALID_TOKEN, new Refused(refused.user(), refused.reason()));
     }
 }

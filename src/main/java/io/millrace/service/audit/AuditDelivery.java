@@ -1,6 +1,6 @@
 package io.millrace.service.audit;
 
-import io.millrace.audit.AuditTrail;
+import io.millrace.audit.AuditLog;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -25,7 +25,7 @@ public final class AuditDelivery {
 
     private final Vertx vertx;
     private final Context context;
-    private final AuditTrail trail;
+    private final AuditLog trail;
     private final Optional<TopicDelivery> topic;
     private final Optional<FileDelivery> file;
     private final BlockingPool pool;
@@ -34,7 +34,7 @@ public final class AuditDelivery {
     private Future<?> toFile = Future.succeededFuture();
     private boolean isLate;
 
-    public AuditDelivery(Vertx vertx, AuditTrail trail, Optional<TopicDelivery> topic, Optional<FileDelivery> file) {
+    public AuditDelivery(Vertx vertx, AuditLog trail, Optional<TopicDelivery> topic, Optional<FileDelivery> file) {
         this.vertx = vertx;
         this.context = vertx.getOrCreateContext();
         this.trail = trail;

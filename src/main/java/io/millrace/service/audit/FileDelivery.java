@@ -1,9 +1,9 @@
 package io.millrace.service.audit;
 
+import io.millrace.audit.AuditEventQueue;
 import io.millrace.audit.EventFile;
-import io.millrace.audit.Outbox;
 import io.millrace.common.Clock;
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import java.io.IOException;
 
 /** Writes audit events to a file and retries failed writes. Confined to one thread at a time. */
@@ -11,14 +11,14 @@ public final class FileDelivery {
     /** Limits fsync to 1/SHARE of the disk's time, leaving the rest for records. */
     private static final long SHARE = 20;
 
-    private final Outbox events;
+    private final AuditEventQueue events;
     private final EventFile file;
     private final Clock clock;
     private long forcedNanos;
     /** 0 until the first fsync. */
     private long restNanos;
 
-    public FileDelivery(Outbox events, EventFile file, Clock clock) {
+    public FileDelivery(AuditEventQueue events, EventFile file, Clock clock) {
         this.events = events;
         this.file = file;
         this.clock = clock;
@@ -27,17 +27,17 @@ public final class FileDelivery {
     /** Writes the pending events. Blocks on disk I/O. */
     void deliver() {
         try {
-            for (Outbox.Batch batch = events.next(); !batch.isEmpty(); batch = events.next()) {
+            for (AuditEventQueue.Batch batch = events.next(); !batch.isEmpty(); batch = events.next()) {
                 write(batch);
                 events.written(batch.lines().size());
             }
         } catch (IOException failure) {
-            events.failed(FileReasons.of(failure));
+            events.failed(FileErrorMessages.of(failure));
         }
     }
 
     /** Changes and denials are fsynced immediately if fsync is fast, otherwise together with later ones. */
-    private void write(Outbox.Batch batch) throws IOException {
+    private void write(AuditEventQueue.Batch batch) throws IOException {
         long beganNanos = clock.nowNanos();
         boolean forces = batch.important() && (restNanos == 0 || beganNanos - forcedNanos >= restNanos);
         file.append(batch.lines(), forces);
@@ -47,7 +47,7 @@ public final class FileDelivery {
         }
     }
 
-    Outbox events() {
+    AuditEventQueue events() {
         return events;
     }
 }

@@ -1,11 +1,11 @@
 package io.millrace.service.audit;
 
-import io.millrace.audit.Outbox;
+import io.millrace.audit.AuditEventQueue;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.record.RecordBatchBuilder;
 import io.millrace.service.data.AppendCommand;
@@ -28,7 +28,7 @@ public final class TopicDelivery {
     /** Long enough for a new leader to be elected. */
     private static final long PATIENCE_MS = Duration.ofSeconds(10).toMillis();
 
-    private final Outbox events;
+    private final AuditEventQueue events;
     private final InternalTopicService topics;
     private final InternalTopic wanted;
     private final Appends appends;
@@ -49,7 +49,12 @@ public final class TopicDelivery {
      * @param like an internal topic with the durability that the audit topic needs
      */
     public TopicDelivery(
-            Outbox events, InternalTopicService topics, InternalTopic like, Appends appends, int nodeId, Clock clock) {
+            AuditEventQueue events,
+            InternalTopicService topics,
+            InternalTopic like,
+            Appends appends,
+            int nodeId,
+            Clock clock) {
         this.events = events;
         this.topics = topics;
         this.wanted =
@@ -59,12 +64,12 @@ public final class TopicDelivery {
         this.clock = clock;
     }
 
-    Outbox events() {
+    AuditEventQueue events() {
         return events;
     }
 
     /** Attempts to write the batch. The future never fails. */
-    Future<Void> deliver(Outbox.Batch batch) {
+    Future<Void> deliver(AuditEventQueue.Batch batch) {
         RecordBatchBuilder records = RecordBatchBuilder.plain();
         long nowMs = clock.nowMs();
         batch.lines().forEach(line -> records.append(nowMs, null, ByteBuffer.wrap(line)));

@@ -1,12 +1,12 @@
 package io.millrace.service.data;
 
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.common.AbortedTransaction;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.EpochEnd;
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.record.RecordSlice;
@@ -143,15 +143,16 @@ final class FetchPass {
             try {
                 read(hosted.get(), snapshot, read);
             } catch (IOException failure) {
-                refuse(new Refusal(
-                        Refusal.Reason.STORAGE_ERROR,
+                refuse(new OperationError(
+                        OperationError.Reason.STORAGE_ERROR,
                         hosted.get().topicPartition() + ": failed to read offset " + read.offset() + " in "
-                                + hosted.get().log().directory() + " (" + Quoted.inside(failure.getMessage()) + "): "
-                                + FileReasons.readRemedy(failure)));
+                                + hosted.get().log().directory() + " (" + EmbeddedMessage.inside(failure.getMessage())
+                                + "): "
+                                + FileErrorMessages.readRemedy(failure)));
             } catch (RuntimeException broken) {
                 log.error("{}: failed to read offset {}", hosted.get().topicPartition(), read.offset(), broken);
-                refuse(new Refusal(
-                        Refusal.Reason.UNKNOWN_SERVER_ERROR,
+                refuse(new OperationError(
+                        OperationError.Reason.UNKNOWN_SERVER_ERROR,
                         hosted.get().topicPartition() + ": read failed; see the broker log for details"));
             }
         }
@@ -167,7 +168,7 @@ final class FetchPass {
     private void read(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) throws IOException {
         boolean asFollower =
                 command.clientRack().isPresent() && hosted.followerPosition().following();
-        Optional<Refusal> refusal = asFollower
+        Optional<OperationError> refusal = asFollower
                 ? PartitionLookup.epochRefusal(hosted, snapshot, read.currentLeaderEpoch())
                 : PartitionLookup.refusal(hosted, snapshot, read.currentLeaderEpoch());
         if (refusal.isPresent()) {
@@ -213,7 +214,7 @@ final class FetchPass {
                 return;
             }
             // Retention may have moved the log start since the snapshot.
-            boolean damaged = refused.refusal().reason() == Refusal.Reason.CORRUPT_MESSAGE;
+            boolean damaged = refused.refusal().reason() == OperationError.Reason.CORRUPT_MESSAGE;
             refuse(damaged ? lookup.damaged(hosted, refused.refusal()) : refused.refusal());
             return;
         }
@@ -228,10 +229,10 @@ final class FetchPass {
      */
     private void readStored(
             HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read, int maxBytes, boolean first) {
-        Optional<TierMark> mark = hosted.tier().filter(known -> known.has(read.offset()));
+        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> known.has(read.offset()));
         if (mark.isEmpty() || tiered.isEmpty()) {
-            refuse(new Refusal(
-                    tiered.isEmpty() ? Refusal.Reason.STORAGE_ERROR : Refusal.Reason.OFFSET_NOT_AVAILABLE,
+            refuse(new OperationError(
+                    tiered.isEmpty() ? OperationError.Reason.STORAGE_ERROR : OperationError.Reason.OFFSET_NOT_AVAILABLE,
                     hosted.topicPartition() + ": offset " + read.offset() + " is in remote storage, "
                             + (tiered.isEmpty()
                                     ? "but tiered storage is not enabled on this broker. Set remote.log.storage.system.enable and"
@@ -247,7 +248,7 @@ final class FetchPass {
             hosted.traffic().fetched(records.slice().sizeBytes());
         } else if (answer instanceof TieredReads.Unreadable unreadable) {
             hopeless = true;
-            outcomes.add(Outcome.refused(Refusal.Reason.RECORDS_UNREADABLE, unreadable.sentence()));
+            outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.sentence()));
         } else {
             found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
         }
@@ -315,22 +316,22 @@ final class FetchPass {
                 nearerReplica)));
     }
 
-    private void refuse(Refusal refusal) {
+    private void refuse(OperationError operationError) {
         urgent = true;
-        outcomes.add(new Outcome.Refused<>(refusal));
+        outcomes.add(new Outcome.Refused<>(operationError));
     }
 
     /**
      * An out-of-range error makes a consumer reset its offset. If the offset is past the end of a log whose leader may
      * have changed, the consumer only needs to find the new leader.
      */
-    private static Refusal outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
-        Optional<Refusal> separated =
+    private static OperationError outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+        Optional<OperationError> separated =
                 read.offset() > snapshot.logEnd().offset() ? hosted.separated() : Optional.empty();
         return separated.isPresent()
                 ? separated.get()
-                : new Refusal(
-                        Refusal.Reason.OFFSET_OUT_OF_RANGE,
+                : new OperationError(
+                        OperationError.Reason.OFFSET_OUT_OF_RANGE,
                         "Offset " + read.offset() + " is out of range for " + hosted.topicPartition()
                                 + ", which has offsets " + hosted.firstOffset() + " to "
                                 + snapshot.logEnd().offset());

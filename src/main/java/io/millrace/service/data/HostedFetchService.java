@@ -3,7 +3,7 @@ package io.millrace.service.data;
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.tiering.TieredReads;
 import io.vertx.core.Context;
@@ -34,7 +34,7 @@ public final class HostedFetchService implements FetchService {
     public HostedFetchService(
             Vertx vertx,
             Clock clock,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             ClusterView cluster,
             ReplicaSelector nearer,
             BlockingPool coldReads,

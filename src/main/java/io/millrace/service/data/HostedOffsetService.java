@@ -1,15 +1,15 @@
 package io.millrace.service.data;
 
 import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.EpochEnd;
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Quoted;
-import io.millrace.common.Refusal;
 import io.millrace.common.TimestampOffset;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.tiering.TieredReads;
@@ -52,7 +52,7 @@ public final class HostedOffsetService implements OffsetService {
      */
     public HostedOffsetService(
             Vertx vertx,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             ClusterView cluster,
             BlockingPool coldReads,
             Optional<TieredReads> tiered,
@@ -75,7 +75,7 @@ public final class HostedOffsetService implements OffsetService {
     private Future<Outcome<TimestampOffset>> find(HostedPartition hosted, OffsetQuery query) {
         PartitionSnapshot snapshot = hosted.snapshot();
         long first = hosted.firstOffset();
-        Optional<TierMark> stored = hosted.tier().filter(mark -> mark.has(first));
+        Optional<RemoteLogRange> stored = hosted.tier().filter(mark -> mark.has(first));
         if (query instanceof OffsetQuery.Earliest && tiered.isPresent() && stored.isPresent()) {
             return epochOfStored(hosted, stored.get(), first)
                     .map(epoch -> Outcome.done(new TimestampOffset(-1, first, epoch.orElse(-1))));
@@ -96,7 +96,7 @@ public final class HostedOffsetService implements OffsetService {
     }
 
     /** The local log knows only the leader epochs of local records. */
-    private Future<OptionalInt> epochOfStored(HostedPartition hosted, TierMark mark, long offset) {
+    private Future<OptionalInt> epochOfStored(HostedPartition hosted, RemoteLogRange mark, long offset) {
         Optional<Integer> here = hosted.log().epochOf(offset);
         return here.isPresent() || tiered.isEmpty()
                 ? Future.succeededFuture(here.map(OptionalInt::of).orElse(OptionalInt.empty()))
@@ -106,7 +106,7 @@ public final class HostedOffsetService implements OffsetService {
     /** Returns the requested boundary of the local or remote log; empty for other queries. */
     private static Optional<TimestampOffset> edge(
             HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
-        Optional<TierMark> mark = hosted.tier();
+        Optional<RemoteLogRange> mark = hosted.tier();
         if (query instanceof OffsetQuery.Earliest) {
             return Optional.of(at(hosted, hosted.firstOffset()));
         }
@@ -118,14 +118,14 @@ public final class HostedOffsetService implements OffsetService {
         }
         if (query instanceof OffsetQuery.EarliestPendingUpload) {
             boolean tiered = hosted.log().config().tier().enabled();
-            long next = Math.max(mark.map(TierMark::endOffset).orElse(0L), hosted.firstOffset());
+            long next = Math.max(mark.map(RemoteLogRange::endOffset).orElse(0L), hosted.firstOffset());
             return Optional.of(tiered && next < snapshot.highWatermark().offset() ? at(hosted, next) : NONE);
         }
         return Optional.empty();
     }
 
     /** A Kafka leader remembers the last offset it uploaded even after that data is deleted; its successor does not. */
-    private static TimestampOffset lastCopied(TierMark mark, PartitionSnapshot snapshot) {
+    private static TimestampOffset lastCopied(RemoteLogRange mark, PartitionSnapshot snapshot) {
         if (mark.isEmpty()) {
             return mark.term() == snapshot.leaderEpoch() ? new TimestampOffset(-1, mark.endOffset() - 1, -1) : NONE;
         }
@@ -144,14 +144,14 @@ public final class HostedOffsetService implements OffsetService {
         // indefinitely.
         if (isolation != FetchIsolation.LOG_END && snapshot.highWatermark().offset() < snapshot.epochStartOffset()) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.OFFSET_NOT_AVAILABLE,
+                    OperationError.Reason.OFFSET_NOT_AVAILABLE,
                     hosted.topicPartition() + " has a new leader whose high watermark has not caught up yet"));
         }
         if (query instanceof OffsetQuery.Latest) {
             return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, bound, snapshot.leaderEpoch())));
         }
         Callable<Outcome<TimestampOffset>> search = () -> search(hosted, query, bound);
-        Optional<TierMark> elsewhere = hosted.tier()
+        Optional<RemoteLogRange> elsewhere = hosted.tier()
                 .filter(mark -> mark.has(hosted.firstOffset())
                         && hosted.firstOffset() < hosted.log().logStartOffset());
         if (tiered.isPresent() && elsewhere.isPresent() && query instanceof OffsetQuery.AtTimestamp at) {
@@ -163,8 +163,8 @@ public final class HostedOffsetService implements OffsetService {
                     .timeout(SEARCH_SECONDS, TimeUnit.SECONDS)
                     .recover(failed -> Future.succeededFuture(Outcome.refused(
                             TieredReads.isLasting(failed)
-                                    ? Refusal.Reason.RECORDS_UNREADABLE
-                                    : Refusal.Reason.TIMED_OUT,
+                                    ? OperationError.Reason.RECORDS_UNREADABLE
+                                    : OperationError.Reason.TIMED_OUT,
                             hosted.topicPartition() + ": timestamp lookup in remote storage failed: "
                                     + failed.getMessage())));
         }
@@ -189,10 +189,10 @@ public final class HostedOffsetService implements OffsetService {
             return Outcome.done(found.filter(record -> record.offset() < bound).orElse(NONE));
         } catch (IOException failure) {
             return Outcome.refused(
-                    Refusal.Reason.STORAGE_ERROR,
+                    OperationError.Reason.STORAGE_ERROR,
                     hosted.topicPartition() + ": timestamp lookup failed in "
-                            + hosted.log().directory() + " (" + Quoted.inside(failure.getMessage()) + "): "
-                            + FileReasons.readRemedy(failure));
+                            + hosted.log().directory() + " (" + EmbeddedMessage.inside(failure.getMessage()) + "): "
+                            + FileErrorMessages.readRemedy(failure));
         }
     }
 
@@ -201,7 +201,7 @@ public final class HostedOffsetService implements OffsetService {
         Outcome<HostedPartition> served = lookup.served(partition);
         if (served instanceof Outcome.Done<HostedPartition> done) {
             // Without an end offset, the client assumes that the records it has read were lost.
-            Optional<Refusal> doubt = done.value().doubtAbout(leaderEpoch);
+            Optional<OperationError> doubt = done.value().doubtAbout(leaderEpoch);
             if (doubt.isPresent()) {
                 return Future.succeededFuture(new Outcome.Refused<>(doubt.get()));
             }

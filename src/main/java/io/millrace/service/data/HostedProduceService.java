@@ -3,17 +3,17 @@ package io.millrace.service.data;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.partition.AppendBatch;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
 import io.millrace.partition.ProduceTransaction;
 import io.millrace.replica.LeaderState;
-import io.millrace.service.disk.DiskReserve;
-import io.millrace.service.disk.DiskRoom;
+import io.millrace.service.disk.DiskHeadroom;
+import io.millrace.service.disk.LowDiskSpaceState;
 import io.millrace.service.transaction.TransactionVerification;
 import io.millrace.storage.AppendOutcome;
 import io.vertx.core.Context;
@@ -32,9 +32,9 @@ public final class HostedProduceService implements ProduceService {
     private final PartitionVerticles verticles;
     private final PartitionLookup lookup;
     private final TransactionVerification coordinators;
-    private final GuardedAppends guarded;
-    private final DiskReserve reserve;
-    private final Supplier<Optional<Refusal>> doubt;
+    private final OrderedValidationQueue guarded;
+    private final LowDiskSpaceState reserve;
+    private final Supplier<Optional<OperationError>> doubt;
 
     /**
      * Creates a service for the partitions of {@code directory}.
@@ -47,19 +47,19 @@ public final class HostedProduceService implements ProduceService {
     public HostedProduceService(
             Vertx vertx,
             Clock clock,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             PartitionVerticles verticles,
             ClusterView cluster,
             TransactionVerification coordinators,
-            RecordGuard guard,
-            DiskReserve reserve,
-            Supplier<Optional<Refusal>> doubt) {
+            ProduceValidator guard,
+            LowDiskSpaceState reserve,
+            Supplier<Optional<OperationError>> doubt) {
         this.vertx = vertx;
         this.clock = clock;
         this.verticles = verticles;
         this.lookup = new PartitionLookup(directory, cluster);
         this.coordinators = coordinators;
-        this.guarded = new GuardedAppends(guard);
+        this.guarded = new OrderedValidationQueue(guard);
         this.reserve = reserve;
         this.doubt = doubt;
     }
@@ -69,7 +69,8 @@ public final class HostedProduceService implements ProduceService {
             List<AppendCommand> commands, Optional<TransactionScope> transaction, short acks, int timeoutMs) {
         if (!LeaderState.validAcks(acks)) {
             Outcome<AppendReply> refused = Outcome.refused(
-                    Refusal.Reason.INVALID_REQUIRED_ACKS, "acks=" + acks + " is invalid; it must be 0, 1 or -1 (all)");
+                    OperationError.Reason.INVALID_REQUIRED_ACKS,
+                    "acks=" + acks + " is invalid; it must be 0, 1 or -1 (all)");
             return Future.succeededFuture(Collections.nCopies(commands.size(), refused));
         }
         if (commands.isEmpty()) {
@@ -81,7 +82,7 @@ public final class HostedProduceService implements ProduceService {
                 ? new AppendBatch(caller, commands.size(), acks, deadlineNanos)
                 : AppendBatch.inTransaction(
                         caller, commands.size(), acks, deadlineNanos, inTransaction(caller, transaction.get()));
-        Optional<Refusal> doubted = doubt.get();
+        Optional<OperationError> doubted = doubt.get();
         for (int slot = 0; slot < commands.size(); slot++) {
             submit(caller, batch, slot, commands.get(slot), doubted);
         }
@@ -94,7 +95,8 @@ public final class HostedProduceService implements ProduceService {
         return new ProduceTransaction(scope.transactionalId(), scope.adds(), verification);
     }
 
-    private void submit(Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<Refusal> doubted) {
+    private void submit(
+            Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<OperationError> doubted) {
         Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
         if (hosted.isEmpty()) {
             batch.refuse(slot, lookup.absence(command.topicId(), command.topic(), command.partition()));
@@ -125,13 +127,14 @@ public final class HostedProduceService implements ProduceService {
     }
 
     private boolean hasRoom(HostedPartition partition) {
-        return reserve.of(partition).filter(DiskRoom::refuses).isEmpty();
+        return reserve.of(partition).filter(DiskHeadroom::refuses).isEmpty();
     }
 
     /** Kafka clients treat this as a storage error and retry. */
-    private Refusal noRoom(HostedPartition partition) {
-        String why = reserve.of(partition).map(DiskRoom::describe).orElse("The disk was full. Retry the request.");
-        return new Refusal(Refusal.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
+    private OperationError noRoom(HostedPartition partition) {
+        String why = reserve.of(partition).map(DiskHeadroom::describe).orElse("The disk was full. Retry the request.");
+        return new OperationError(
+                OperationError.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
     }
 
     @Override
@@ -139,17 +142,17 @@ public final class HostedProduceService implements ProduceService {
         long longest = 0;
         if (reserve.isScarce()) {
             for (AppendCommand command : commands) {
-                Optional<DiskRoom> room = lookup.hosted(command.topicId(), command.topic(), command.partition())
+                Optional<DiskHeadroom> room = lookup.hosted(command.topicId(), command.topic(), command.partition())
                         .flatMap(reserve::of);
-                longest = Math.max(longest, room.map(DiskRoom::pauseMs).orElse(0L));
+                longest = Math.max(longest, room.map(DiskHeadroom::pauseMs).orElse(0L));
             }
         }
         return longest;
     }
 
-    private static Refusal notForClients(TopicPartition partition) {
-        return new Refusal(
-                Refusal.Reason.INVALID_TOPIC,
+    private static OperationError notForClients(TopicPartition partition) {
+        return new OperationError(
+                OperationError.Reason.INVALID_TOPIC,
                 partition + " belongs to an internal topic, which only brokers can write to");
     }
 
@@ -173,7 +176,7 @@ public final class HostedProduceService implements ProduceService {
         if (outcome instanceof AppendOutcome.Forgotten) {
             // Producers treat this as a success without an offset.
             return Outcome.refused(
-                    Refusal.Reason.DUPLICATE_SEQUENCE,
+                    OperationError.Reason.DUPLICATE_SEQUENCE,
                     "the batch is a duplicate, and its original offset is no longer known");
         }
         return new Outcome.Refused<>(((AppendOutcome.Refused) outcome).refusal());

@@ -4,7 +4,7 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -15,7 +15,7 @@ public final class HostedProducerStateService implements ProducerStateService {
     private final Vertx vertx;
     private final PartitionLookup lookup;
 
-    public HostedProducerStateService(Vertx vertx, PartitionDirectory directory, ClusterView cluster) {
+    public HostedProducerStateService(Vertx vertx, HostedPartitions directory, ClusterView cluster) {
         this.vertx = vertx;
         this.lookup = new PartitionLookup(directory, cluster);
     }

@@ -2,11 +2,11 @@ package io.millrace.service.data;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.common.Clock;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.RecordBatch;
 import io.millrace.record.RecordBatchBuilder;
@@ -35,7 +35,7 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
      * @param timeoutMs how long a marker may wait for the in-sync replicas
      */
     public HostedTransactionMarkers(
-            Vertx vertx, Clock clock, PartitionDirectory directory, ClusterView cluster, int timeoutMs) {
+            Vertx vertx, Clock clock, HostedPartitions directory, ClusterView cluster, int timeoutMs) {
         this.vertx = vertx;
         this.clock = clock;
         this.lookup = new PartitionLookup(directory, cluster);
@@ -43,16 +43,16 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> write(TransactionMarker marker) {
+    public Future<List<Optional<OperationError>>> write(TransactionMarker marker) {
         Context caller = vertx.getOrCreateContext();
         long deadlineNanos = clock.nowNanos() + timeoutMs * 1_000_000L;
-        List<Future<Optional<Refusal>>> written = marker.partitions().stream()
+        List<Future<Optional<OperationError>>> written = marker.partitions().stream()
                 .map(partition -> write(caller, marker, partition, deadlineNanos))
                 .toList();
         return Future.all(written).map(all -> all.list());
     }
 
-    private Future<Optional<Refusal>> write(
+    private Future<Optional<OperationError>> write(
             Context caller, TransactionMarker marker, TopicPartition partition, long deadlineNanos) {
         Optional<HostedPartition> hosted = lookup.hosted(TopicId.ZERO, partition.topic(), partition.partition());
         if (hosted.isEmpty()) {
@@ -76,7 +76,7 @@ public final class HostedTransactionMarkers implements TransactionMarkers {
                 .build();
     }
 
-    private static Optional<Refusal> refusal(AppendOutcome outcome) {
+    private static Optional<OperationError> refusal(AppendOutcome outcome) {
         return outcome instanceof AppendOutcome.Refused refused ? Optional.of(refused.refusal()) : Optional.empty();
     }
 }

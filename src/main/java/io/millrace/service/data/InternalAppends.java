@@ -6,7 +6,7 @@ import io.millrace.common.Invariants;
 import io.millrace.common.Outcome;
 import io.millrace.partition.AppendBatch;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.PartitionVerticles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,7 +28,7 @@ public final class InternalAppends implements ProduceService {
     public InternalAppends(
             Vertx vertx,
             Clock clock,
-            PartitionDirectory directory,
+            HostedPartitions directory,
             PartitionVerticles verticles,
             ClusterView cluster,
             String topic) {

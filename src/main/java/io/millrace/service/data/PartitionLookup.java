@@ -2,11 +2,11 @@ package io.millrace.service.data;
 
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import java.util.Optional;
 
@@ -17,10 +17,10 @@ import java.util.Optional;
 final class PartitionLookup {
     private static final int ANY_EPOCH = -1;
 
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final ClusterView cluster;
 
-    PartitionLookup(PartitionDirectory directory, ClusterView cluster) {
+    PartitionLookup(HostedPartitions directory, ClusterView cluster) {
         this.directory = directory;
         this.cluster = cluster;
     }
@@ -37,20 +37,22 @@ final class PartitionLookup {
     }
 
     /** Returns the error for a partition that {@link #hosted} did not find. */
-    Refusal absence(TopicId topicId, String topic, int partition) {
+    OperationError absence(TopicId topicId, String topic, int partition) {
         boolean byId = !topicId.equals(TopicId.ZERO);
         Optional<TopicRegistration> registration =
                 byId ? cluster.image().topic(topicId) : cluster.image().topic(topic);
         if (registration.isEmpty()) {
             return byId && topic.isEmpty()
-                    ? new Refusal(Refusal.Reason.UNKNOWN_TOPIC_ID, "topic ID " + topicId + " does not exist")
-                    : new Refusal(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
+                    ? new OperationError(
+                            OperationError.Reason.UNKNOWN_TOPIC_ID, "topic ID " + topicId + " does not exist")
+                    : new OperationError(
+                            OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
         }
         String name = registration.get().name();
         int count = registration.get().partitions().size();
         if (partition < 0 || partition >= count) {
-            return new Refusal(
-                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+            return new OperationError(
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
                     "partition " + partition + " of topic " + name + " does not exist; the partition count is "
                             + count);
         }
@@ -59,8 +61,8 @@ final class PartitionLookup {
                 .partitions()
                 .get(partition)
                 .withoutLeader(name)
-                .orElseGet(() -> new Refusal(
-                        Refusal.Reason.NOT_LEADER,
+                .orElseGet(() -> new OperationError(
+                        OperationError.Reason.NOT_LEADER,
                         "this broker is not the leader of " + name + "-" + partition
                                 + "; refresh metadata and retry on the leader"));
     }
@@ -71,7 +73,7 @@ final class PartitionLookup {
         if (hosted.isEmpty()) {
             return new Outcome.Refused<>(absence(ref.topicId(), ref.topic(), ref.partition()));
         }
-        Optional<Refusal> refusal = refusal(hosted.get(), hosted.get().snapshot(), ref.currentLeaderEpoch());
+        Optional<OperationError> refusal = refusal(hosted.get(), hosted.get().snapshot(), ref.currentLeaderEpoch());
         return refusal.<Outcome<HostedPartition>>map(Outcome.Refused::new).orElseGet(() -> Outcome.done(hosted.get()));
     }
 
@@ -79,7 +81,7 @@ final class PartitionLookup {
      * Returns the error for a read of corrupt records: retriable if another replica can take over, otherwise the
      * location of the corruption.
      */
-    Refusal damaged(HostedPartition hosted, Refusal damage) {
+    OperationError damaged(HostedPartition hosted, OperationError damage) {
         boolean othersInSync = cluster.image()
                 .topic(hosted.topicId())
                 .map(topic -> topic.partitions()
@@ -88,30 +90,32 @@ final class PartitionLookup {
                 .filter(isr -> isr.size() > 1)
                 .isPresent();
         return othersInSync
-                ? new Refusal(
-                        Refusal.Reason.STORAGE_ERROR,
+                ? new OperationError(
+                        OperationError.Reason.STORAGE_ERROR,
                         damage.message() + " Leadership is moving to another replica. Refresh metadata and retry.")
                 : damage;
     }
 
     /** Returns the error for a request that needs the leader, if any. Followers also report an epoch mismatch first. */
-    static Optional<Refusal> refusal(HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
-        Optional<Refusal> closed = snapshot.closed();
-        if (closed.isPresent() && closed.get().reason() != Refusal.Reason.NOT_LEADER) {
+    static Optional<OperationError> refusal(
+            HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
+        Optional<OperationError> closed = snapshot.closed();
+        if (closed.isPresent() && closed.get().reason() != OperationError.Reason.NOT_LEADER) {
             return closed;
         }
-        Optional<Refusal> otherEpoch = epochRefusal(hosted, snapshot, currentLeaderEpoch);
+        Optional<OperationError> otherEpoch = epochRefusal(hosted, snapshot, currentLeaderEpoch);
         return otherEpoch.isPresent() ? otherEpoch : closed;
     }
 
     /** Validates the client's leader epoch against the current one (KIP-320). */
-    static Optional<Refusal> epochRefusal(HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
+    static Optional<OperationError> epochRefusal(
+            HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
         if (currentLeaderEpoch == ANY_EPOCH || currentLeaderEpoch == snapshot.leaderEpoch()) {
             return Optional.empty();
         }
         boolean fenced = currentLeaderEpoch < snapshot.leaderEpoch();
-        return Optional.of(new Refusal(
-                fenced ? Refusal.Reason.FENCED_LEADER_EPOCH : Refusal.Reason.UNKNOWN_LEADER_EPOCH,
+        return Optional.of(new OperationError(
+                fenced ? OperationError.Reason.FENCED_LEADER_EPOCH : OperationError.Reason.UNKNOWN_LEADER_EPOCH,
                 hosted.topicPartition() + " has leader epoch " + snapshot.leaderEpoch()
                         + ", but the request has leader epoch " + currentLeaderEpoch));
     }

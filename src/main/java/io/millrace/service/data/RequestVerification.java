@@ -1,6 +1,6 @@
 package io.millrace.service.data;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.TransactionVerifier;
@@ -76,20 +76,22 @@ final class RequestVerification implements TransactionVerifier {
     }
 
     /** Maps transient errors to one that every client retries without looking for a new leader. */
-    private Refusal asRefusalOfProduce(Refusal refusal) {
-        return switch (refusal.reason()) {
+    private OperationError asRefusalOfProduce(OperationError operationError) {
+        return switch (operationError.reason()) {
             case NOT_COORDINATOR,
                     COORDINATOR_NOT_AVAILABLE,
                     COORDINATOR_LOAD_IN_PROGRESS,
                     NODE_NOT_AVAILABLE,
-                    THROTTLED -> new Refusal(Refusal.Reason.NOT_ENOUGH_REPLICAS, unverified(refusal));
-            case PRODUCER_FENCED -> new Refusal(Refusal.Reason.INVALID_PRODUCER_EPOCH, refusal.message());
-            default -> refusal;
+                    THROTTLED ->
+                new OperationError(OperationError.Reason.NOT_ENOUGH_REPLICAS, unverified(operationError));
+            case PRODUCER_FENCED ->
+                new OperationError(OperationError.Reason.INVALID_PRODUCER_EPOCH, operationError.message());
+            default -> operationError;
         };
     }
 
-    private String unverified(Refusal refusal) {
+    private String unverified(OperationError operationError) {
         return "transaction '" + transaction.transactionalId() + "' could not be verified; retry the request: "
-                + refusal.message();
+                + operationError.message();
     }
 }

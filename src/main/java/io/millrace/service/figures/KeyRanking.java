@@ -1,13 +1,13 @@
 package io.millrace.service.figures;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.SegmentFacts;
+import io.millrace.common.SegmentDescription;
 import io.millrace.metrics.SpaceSaving;
 import io.millrace.metrics.SpaceSaving.Counted;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.record.RecordBatch;
@@ -29,11 +29,11 @@ public final class KeyRanking {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final int SKETCH_KEYS = 1_000;
 
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final BlockingPool coldReads;
     private final AtomicBoolean searching = new AtomicBoolean();
 
-    public KeyRanking(PartitionDirectory directory, BlockingPool coldReads) {
+    public KeyRanking(HostedPartitions directory, BlockingPool coldReads) {
         this.directory = directory;
         this.coldReads = coldReads;
     }
@@ -54,12 +54,12 @@ public final class KeyRanking {
                 .filter(found -> found.snapshot().closed().isEmpty());
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.NOT_LEADER,
+                    OperationError.Reason.NOT_LEADER,
                     "This broker is not the leader of " + topic.name() + "-" + partition + ". Retry the request."));
         }
         if (!searching.compareAndSet(false, true)) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.THROTTLED,
+                    OperationError.Reason.THROTTLED,
                     "This broker is already counting the keys of a partition, and handles one at a time. Retry"
                             + " shortly."));
         }
@@ -71,7 +71,7 @@ public final class KeyRanking {
             return new Search(hosted, maxBytes).run(limit);
         } catch (IOException | CorruptRecordException unreadable) {
             return Outcome.refused(
-                    Refusal.Reason.STORAGE_ERROR,
+                    OperationError.Reason.STORAGE_ERROR,
                     "Failed to read " + hosted.topicPartition() + ": " + unreadable.getMessage());
         }
     }
@@ -111,9 +111,9 @@ public final class KeyRanking {
 
         private long start() throws IOException {
             long left = maxBytes;
-            List<SegmentFacts> segments = hosted.log().lookup().segments();
+            List<SegmentDescription> segments = hosted.log().lookup().segments();
             for (int index = segments.size() - 1; index >= 0; index--) {
-                SegmentFacts segment = segments.get(index);
+                SegmentDescription segment = segments.get(index);
                 if (segment.sizeBytes() > left) {
                     double share = (double) left / segment.sizeBytes();
                     long offsets = (long) ((segment.endOffset() - segment.baseOffset()) * share);

@@ -1,14 +1,14 @@
 package io.millrace.service.figures;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.RecordAmount;
-import io.millrace.common.Refusal;
-import io.millrace.common.SegmentFacts;
+import io.millrace.common.SegmentDescription;
 import io.millrace.config.TopicConfig;
 import io.millrace.metrics.Traffic.Counts;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
 
 /** Describes this broker's replicas for operators. Thread-safe because it reads state that partitions publish. */
 public final class LocalReplicas {
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final BlockingPool coldReads;
 
     /**
@@ -31,7 +31,7 @@ public final class LocalReplicas {
      *
      * @param coldReads the pool for file system calls
      */
-    public LocalReplicas(PartitionDirectory directory, BlockingPool coldReads) {
+    public LocalReplicas(HostedPartitions directory, BlockingPool coldReads) {
         this.directory = directory;
         this.coldReads = coldReads;
     }
@@ -75,8 +75,9 @@ public final class LocalReplicas {
             hosted.log()
                     .damage()
                     .first()
-                    .ifPresent(damage ->
-                            found.put(hosted.topicPartition().toString(), damage.sentence() + ". " + damage.advice()));
+                    .ifPresent(logCorruption -> found.put(
+                            hosted.topicPartition().toString(),
+                            logCorruption.sentence() + ". " + logCorruption.advice()));
         }
         return found;
     }
@@ -158,11 +159,11 @@ public final class LocalReplicas {
     }
 
     /** Returns the segments of a local replica, oldest first. */
-    public Future<Outcome<List<SegmentFacts>>> segments(TopicRegistration topic, int partition) {
+    public Future<Outcome<List<SegmentDescription>>> segments(TopicRegistration topic, int partition) {
         Optional<HostedPartition> hosted = directory.find(topic.id(), partition);
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
                     topic.name() + "-" + partition + " has no replica on this broker."));
         }
         return coldReads.run(() -> {
@@ -170,7 +171,7 @@ public final class LocalReplicas {
                 return Outcome.done(hosted.get().log().lookup().segments());
             } catch (IOException unreadable) {
                 return Outcome.refused(
-                        Refusal.Reason.STORAGE_ERROR,
+                        OperationError.Reason.STORAGE_ERROR,
                         topic.name() + "-" + partition + ": failed to list segments in "
                                 + hosted.get().log().directory() + ": " + unreadable.getMessage());
             }

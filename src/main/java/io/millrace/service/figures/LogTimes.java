@@ -2,7 +2,7 @@ package io.millrace.service.figures;
 
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -15,10 +15,10 @@ import java.util.stream.IntStream;
  * Timestamp statistics of the partitions that this broker leads. Thread-safe because it reads state that logs publish.
  */
 public final class LogTimes {
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final BlockingPool coldReads;
 
-    public LogTimes(PartitionDirectory directory, BlockingPool coldReads) {
+    public LogTimes(HostedPartitions directory, BlockingPool coldReads) {
         this.directory = directory;
         this.coldReads = coldReads;
     }

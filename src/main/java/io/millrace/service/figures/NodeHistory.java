@@ -5,7 +5,7 @@ import io.millrace.metrics.FlushMeter;
 import io.millrace.metrics.LatencyWindow;
 import io.millrace.metrics.RequestMeters;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.storage.directory.LogManager;
 import io.vertx.core.Vertx;
@@ -26,7 +26,7 @@ public final class NodeHistory {
     private static final int STEPS_OF_LONG_STEP = 24;
 
     private final Clock clock;
-    private final PartitionDirectory partitions;
+    private final HostedPartitions partitions;
     private final LogManager logs;
     private final BlockingPool workers;
     private final LatencyWindow produce;
@@ -42,7 +42,7 @@ public final class NodeHistory {
 
     public NodeHistory(
             Clock clock,
-            PartitionDirectory partitions,
+            HostedPartitions partitions,
             LogManager logs,
             BlockingPool workers,
             RequestMeters requests,

@@ -4,15 +4,15 @@ import io.millrace.metrics.FlushMeter;
 import io.millrace.metrics.RequestMeters;
 import io.millrace.metrics.Traffic.Counts;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 
 /** A broker's key metrics. Thread-safe because it reads published state. */
 public final class NodeTotals {
-    private final PartitionDirectory partitions;
+    private final HostedPartitions partitions;
     private final RequestMeters requests;
     private final FlushMeter flushes;
 
-    public NodeTotals(PartitionDirectory partitions, RequestMeters requests, FlushMeter flushes) {
+    public NodeTotals(HostedPartitions partitions, RequestMeters requests, FlushMeter flushes) {
         this.partitions = partitions;
         this.requests = requests;
         this.flushes = flushes;

@@ -5,8 +5,8 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.ForgetPartitions;
-import io.millrace.coordinator.group.command.ForgetPartitions.Deleted;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets.Deleted;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
@@ -51,8 +51,8 @@ public final class DeletedTopicOffsets implements ImageListener {
     }
 
     private static void forget(CoordinatorShard<GroupEvent> shard, List<Deleted> deleted) {
-        shard.submit(new ForgetPartitions(deleted)).onSuccess(outcome -> {
-            if (outcome instanceof Outcome.Refused<ForgetPartitions.Reply> refused) {
+        shard.submit(new DeletePartitionOffsets(deleted)).onSuccess(outcome -> {
+            if (outcome instanceof Outcome.Refused<DeletePartitionOffsets.Reply> refused) {
                 log.debug(
                         "{}: failed to remove the offsets of deleted topics. They stay hidden until they expire: {}",
                         shard.topicPartition(),

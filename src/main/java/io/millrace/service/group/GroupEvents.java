@@ -24,7 +24,7 @@ final class GroupEvents {
     }
 
     void rebalance(String groupId, Rebalance rebalance) {
-        bus.publish(GroupInsight.REBALANCES, json(groupId, rebalance));
+        bus.publish(GroupDiagnostics.REBALANCES, json(groupId, rebalance));
     }
 
     private static JsonObject json(String groupId, Rebalance rebalance) {
@@ -39,8 +39,8 @@ final class GroupEvents {
     }
 
     void alerts(GroupAlerts.Changes changes) {
-        changes.raised().forEach(alert -> bus.publish(GroupInsight.ALERTS, json(alert, true)));
-        changes.cleared().forEach(alert -> bus.publish(GroupInsight.ALERTS, json(alert, false)));
+        changes.raised().forEach(alert -> bus.publish(GroupDiagnostics.ALERTS, json(alert, true)));
+        changes.cleared().forEach(alert -> bus.publish(GroupDiagnostics.ALERTS, json(alert, false)));
     }
 
     private static JsonObject json(GroupAlert alert, boolean raised) {

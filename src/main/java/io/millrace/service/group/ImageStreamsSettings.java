@@ -6,13 +6,13 @@ import io.millrace.cluster.runtime.ImageListener;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.GroupOverrides;
 import io.millrace.config.StreamsConfig;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.shared.StreamsSettings;
 import io.vertx.core.Future;
 
 /** The streams group configs of the latest metadata image. Thread-safe. */
 public final class ImageStreamsSettings implements StreamsSettings, ImageListener {
-    private final EffectiveGroupConfigs<StreamsRules> settings;
+    private final EffectiveGroupConfigs<StreamsGroupConfig> settings;
 
     /**
      * Starts without any group configs.
@@ -28,9 +28,9 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
         return settings.onImage(previous, current);
     }
 
-    private static StreamsRules rules(GroupOverrides overrides) {
+    private static StreamsGroupConfig rules(GroupOverrides overrides) {
         StreamsConfig config = overrides.streams();
-        return new StreamsRules(
+        return new StreamsGroupConfig(
                 config.sessionTimeoutMs(),
                 config.heartbeatIntervalMs(),
                 config.assignmentIntervalMs(),
@@ -44,7 +44,7 @@ public final class ImageStreamsSettings implements StreamsSettings, ImageListene
     }
 
     @Override
-    public StreamsRules of(String groupId) {
+    public StreamsGroupConfig of(String groupId) {
         return settings.of(groupId);
     }
 }

@@ -12,7 +12,7 @@ import io.millrace.coordinator.group.command.ViewGroups.PositionView;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.watch.LogView;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.peer.PeerCalls;
@@ -37,13 +37,13 @@ public final class LogViews {
     private static final long PEER_TIMEOUT_MS = 3_000;
 
     private final int nodeId;
-    private final PartitionDirectory directory;
+    private final HostedPartitions directory;
     private final ClusterView cluster;
     private final BlockingPool coldReads;
     private final PeerCalls peers;
 
     public LogViews(
-            int nodeId, PartitionDirectory directory, ClusterView cluster, BlockingPool coldReads, PeerCalls peers) {
+            int nodeId, HostedPartitions directory, ClusterView cluster, BlockingPool coldReads, PeerCalls peers) {
         this.nodeId = nodeId;
         this.directory = directory;
         this.cluster = cluster;

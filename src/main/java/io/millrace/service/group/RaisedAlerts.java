@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Group alerts that components of this broker raise on events, in addition to those that {@link GroupWatch} finds by
+ * Group alerts that components of this broker raise on events, in addition to those that {@link GroupMonitor} finds by
  * polling. Thread-safe because the map is concurrent; only the component that raised an alert clears it.
  */
 public final class RaisedAlerts {

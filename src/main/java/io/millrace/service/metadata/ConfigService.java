@@ -4,7 +4,7 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.EffectiveConfigs;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MinInsyncReplicas;
 import io.millrace.cluster.MirrorLink;
@@ -13,8 +13,8 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.AlterConfig;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.ConfigSource;
 import io.millrace.config.ConfigValue;
@@ -68,7 +68,7 @@ public final class ConfigService {
 
     /** Returns the effective topic configs that an uncommitted change would result in. */
     public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
-        ClusterImage then = new ClusterState(cluster.image(), 0, Map.of(), 0, KafkaLegacy.NONE, 0, false)
+        ClusterImage then = new ClusterState(cluster.image(), 0, Map.of(), 0, ImportedKafkaMetadata.NONE, 0, false)
                 .apply(List.of(change))
                 .image();
         BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);

@@ -5,9 +5,9 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ public final class CoordinatorLookup {
     private final InternalTopicService topics;
     private final InternalTopic offsetsTopic;
     private final InternalTopic transactionTopic;
-    private final Supplier<Optional<Refusal>> separation;
+    private final Supplier<Optional<OperationError>> separation;
 
     /**
      * Creates the lookup. {@code separation} supplies an error while this broker is isolated from the quorum and may
@@ -34,7 +34,7 @@ public final class CoordinatorLookup {
             InternalTopicService topics,
             InternalTopic offsetsTopic,
             InternalTopic transactionTopic,
-            Supplier<Optional<Refusal>> separation) {
+            Supplier<Optional<OperationError>> separation) {
         this.separation = separation;
         this.cluster = cluster;
         this.topics = topics;
@@ -52,7 +52,7 @@ public final class CoordinatorLookup {
      * with SEPARATED if it may have changed while this broker is isolated.
      */
     public Future<Outcome<BrokerRegistration>> ofTransaction(String transactionalId) {
-        Optional<Refusal> doubt = separation.get().filter(separated -> canChangeHands(transactionalId));
+        Optional<OperationError> doubt = separation.get().filter(separated -> canChangeHands(transactionalId));
         return doubt.isPresent()
                 ? Future.succeededFuture(new Outcome.Refused<>(doubt.get()))
                 : find(InternalTopics.TRANSACTION_STATE, transactionTopic, transactionalId);

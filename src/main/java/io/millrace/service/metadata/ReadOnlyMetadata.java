@@ -2,8 +2,8 @@ package io.millrace.service.metadata;
 
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.node.ReadOnlyServices;
 import io.vertx.core.Future;
 import java.util.List;

@@ -4,9 +4,9 @@ import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.controller.TokenDecisions;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.DelegationTokenConfig;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.delegation.TokenSecrets;
@@ -139,7 +139,7 @@ public final class TokenService {
         if (outcome instanceof Outcome.Done<Outcome<T>> done) {
             return done.value();
         }
-        Refusal refusal = ((Outcome.Refused<Outcome<T>>) outcome).refusal();
-        return new Outcome.Refused<>(refusal);
+        OperationError operationError = ((Outcome.Refused<Outcome<T>>) outcome).refusal();
+        return new Outcome.Refused<>(operationError);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.service.metadata;
 
 import io.millrace.cluster.MetadataChange.PartitionsAdded;
-import io.millrace.cluster.ShelvedTopic;
+import io.millrace.cluster.SoftDeletedTopic;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.AddPartitions;
 import io.millrace.cluster.controller.Controller;
@@ -42,7 +42,7 @@ public final class TopicService {
     }
 
     /** Returns the soft-deleted topics that can be restored from remote storage. */
-    public Future<Outcome<Collection<ShelvedTopic>>> deleted() {
+    public Future<Outcome<Collection<SoftDeletedTopic>>> deleted() {
         return metadata.submit(
                 state -> new Decision<>(List.of(), state.shelved().values()));
     }

@@ -6,7 +6,7 @@ import io.millrace.cluster.controller.UserDecisions;
 import io.millrace.cluster.runtime.MetadataCommands;
 import io.millrace.common.Outcome;
 import io.millrace.common.Secret;
-import io.millrace.security.login.SaltForm;
+import io.millrace.security.login.SaltFormat;
 import io.millrace.security.login.ScramCredential;
 import io.millrace.security.login.ScramMechanism;
 import io.millrace.security.login.Users;
@@ -38,7 +38,7 @@ public final class UserService {
         SecureRandom random = new SecureRandom();
         return Stream.of(ScramMechanism.values())
                 .map(mechanism -> {
-                    byte[] salt = SaltForm.USUAL.make(random);
+                    byte[] salt = SaltFormat.USUAL.make(random);
                     return new UserChange(
                             user, mechanism, Optional.of(ScramCredential.of(mechanism, password, salt, ROUNDS)));
                 })

@@ -1,11 +1,11 @@
 package io.millrace.service.node;
 
 import io.millrace.cluster.ClusterView;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.housekeeping.ReplicaMoves;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.storage.PartitionLog;
@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public final class HostedLogDirService implements LogDirService {
     private final LogManager logs;
-    private final PartitionDirectory partitions;
+    private final HostedPartitions partitions;
     private final ClusterView cluster;
     private final ReplicaMoves mover;
     private final BlockingPool coldReads;
@@ -36,7 +36,7 @@ public final class HostedLogDirService implements LogDirService {
      */
     public HostedLogDirService(
             LogManager logs,
-            PartitionDirectory partitions,
+            HostedPartitions partitions,
             ClusterView cluster,
             ReplicaMoves mover,
             BlockingPool coldReads) {
@@ -78,7 +78,7 @@ public final class HostedLogDirService implements LogDirService {
     }
 
     private Future<Outcome<Path>> alter(ReplicaMove move) {
-        Optional<Refusal> refusal = refusal(move.target());
+        Optional<OperationError> refusal = refusal(move.target());
         if (refusal.isPresent()) {
             return Future.succeededFuture(new Outcome.Refused<>(refusal.get()));
         }
@@ -88,27 +88,28 @@ public final class HostedLogDirService implements LogDirService {
                 .flatMap(topic -> partitions.find(topic.id(), partition.partition()));
         if (hosted.isEmpty()) {
             return Future.succeededFuture(Outcome.refused(
-                    Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, partition + " has no replica on this broker"));
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, partition + " has no replica on this broker"));
         }
         return mover.move(hosted.get(), move.target())
                 .map(begun -> Outcome.done(move.target()))
                 .recover(failure -> Future.succeededFuture(Outcome.refused(
-                        Refusal.Reason.STORAGE_ERROR,
+                        OperationError.Reason.STORAGE_ERROR,
                         "Failed to move " + partition + " to " + move.target() + ": " + failure.getMessage())));
     }
 
-    private Optional<Refusal> refusal(Path target) {
+    private Optional<OperationError> refusal(Path target) {
         Optional<LogDirState> directory = logs.directories().stream()
                 .filter(candidate -> candidate.path().equals(target))
                 .findFirst();
         if (directory.isEmpty()) {
-            return Optional.of(
-                    new Refusal(Refusal.Reason.LOG_DIR_NOT_FOUND, target + " is not in this broker's log.dirs"));
+            return Optional.of(new OperationError(
+                    OperationError.Reason.LOG_DIR_NOT_FOUND, target + " is not in this broker's log.dirs"));
         }
         return directory
                 .get()
                 .offlineReason()
-                .map(reason -> new Refusal(Refusal.Reason.STORAGE_ERROR, target + " is offline: " + reason));
+                .map(reason ->
+                        new OperationError(OperationError.Reason.STORAGE_ERROR, target + " is offline: " + reason));
     }
 
     private static boolean isIn(Path directory, PartitionLog log) {

@@ -8,7 +8,7 @@ import io.millrace.peer.PeerCalls;
 import io.millrace.quota.ClientQuotas.Share;
 import io.millrace.quota.QuotaMeters;
 import io.millrace.quota.QuotaSharing;
-import io.millrace.service.quota.DemandCall.Demands;
+import io.millrace.service.quota.QuotaDemandRpc.Demands;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -58,7 +58,7 @@ public final class QuotaExchange {
     public Runnable start(Vertx vertx) {
         Context context = vertx.getOrCreateContext();
         Future<Long> timer = Future.future(started -> context.runOnContext(begin -> {
-            peers.serve(DemandCall.KIND, demands -> {
+            peers.serve(QuotaDemandRpc.KIND, demands -> {
                 sharing.heard(demands.nodeId(), demands.parts());
                 return Future.succeededFuture(Outcome.done(true));
             });
@@ -76,7 +76,7 @@ public final class QuotaExchange {
                     .filter(node -> node != nodeId)
                     .collect(Collectors.toSet());
             Map<Share, Double> demands = sharing.turn(others);
-            others.forEach(node -> peers.call(node, DemandCall.KIND, new Demands(nodeId, demands), TURN_MS));
+            others.forEach(node -> peers.call(node, QuotaDemandRpc.KIND, new Demands(nodeId, demands), TURN_MS));
         } else if (shared) {
             shared = false;
             sharing.end();

@@ -17,15 +17,15 @@ import org.slf4j.LoggerFactory;
 final class KnownSchemas implements SchemaLookup {
     private static final Logger log = LoggerFactory.getLogger(KnownSchemas.class);
 
-    private final SchemaCopy copy;
+    private final SchemaRegistryReplica copy;
     private final ParsedSchemas parsed;
     private final Predicate<SubjectName> subjects;
 
-    KnownSchemas(SchemaCopy copy, ParsedSchemas parsed) {
+    KnownSchemas(SchemaRegistryReplica copy, ParsedSchemas parsed) {
         this(copy, parsed, subject -> true);
     }
 
-    private KnownSchemas(SchemaCopy copy, ParsedSchemas parsed, Predicate<SubjectName> subjects) {
+    private KnownSchemas(SchemaRegistryReplica copy, ParsedSchemas parsed, Predicate<SubjectName> subjects) {
         this.subjects = subjects;
         this.copy = copy;
         this.parsed = parsed;

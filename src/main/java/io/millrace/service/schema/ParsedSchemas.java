@@ -2,8 +2,8 @@ package io.millrace.service.schema;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.schema.SchemaCatalog.Referent;
 import io.millrace.coordinator.schema.SchemaContent;
 import io.millrace.coordinator.schema.SchemaVersion;
@@ -37,7 +37,7 @@ final class ParsedSchemas {
     /** Above the parsers' own limit, so that the parser reports the error. */
     private static final int MAX_REFERENCED = 1_100;
 
-    private final SchemaCopy copy;
+    private final SchemaRegistryReplica copy;
     private final SchemaTexts texts;
     private final WorkerExecutor workers;
     private final Cache<Key, ParsedSchema> recent = CacheBuilder.newBuilder()
@@ -49,7 +49,7 @@ final class ParsedSchemas {
     /** The same text can mean something else in another context because of its references. */
     private record Key(String context, String type, UUID guid, boolean registered) {}
 
-    ParsedSchemas(SchemaCopy copy, SchemaTexts texts, WorkerExecutor workers) {
+    ParsedSchemas(SchemaRegistryReplica copy, SchemaTexts texts, WorkerExecutor workers) {
         this.copy = copy;
         this.texts = texts;
         this.workers = workers;

@@ -2,10 +2,10 @@ package io.millrace.service.schema;
 
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
-import io.millrace.coordinator.schema.Ruling;
-import io.millrace.coordinator.schema.Ruling.Denied;
-import io.millrace.coordinator.schema.Ruling.Fault;
-import io.millrace.coordinator.schema.Ruling.Granted;
+import io.millrace.coordinator.schema.RegistryResult;
+import io.millrace.coordinator.schema.RegistryResult.Denied;
+import io.millrace.coordinator.schema.RegistryResult.Fault;
+import io.millrace.coordinator.schema.RegistryResult.Granted;
 import io.millrace.coordinator.schema.SchemaCatalog;
 import io.millrace.coordinator.schema.SchemaCommand;
 import io.millrace.coordinator.schema.SchemaCommand.Register;
@@ -43,7 +43,7 @@ public final class Registrations {
 
     private final Vertx vertx;
     private final Clock clock;
-    private final SchemaCopy copy;
+    private final SchemaRegistryReplica copy;
     private final SchemaService schemas;
     private final ParsedSchemas parsed;
     private final WorkerExecutor workers;
@@ -53,7 +53,7 @@ public final class Registrations {
     Registrations(
             Vertx vertx,
             Clock clock,
-            SchemaCopy copy,
+            SchemaRegistryReplica copy,
             SchemaService schemas,
             ParsedSchemas parsed,
             WorkerExecutor workers) {
@@ -74,7 +74,7 @@ public final class Registrations {
      * @param id the required ID, or 0
      * @param version the required version, or 0
      */
-    public Future<Ruling<Stored>> register(
+    public Future<RegistryResult<Stored>> register(
             SubjectName subject, SchemaContent content, int id, int version, boolean normalize) {
         Promise<Void> turn = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Promise<Void> done = Promise.promise();
@@ -92,18 +92,18 @@ public final class Registrations {
                 });
     }
 
-    private Future<Ruling<Stored>> registerNow(
+    private Future<RegistryResult<Stored>> registerNow(
             SubjectName subject, SchemaContent content, int id, int version, boolean normalize) {
         long deadlineNanos = clock.nowNanos() + PATIENCE_NANOS;
         return copy.catchUp()
                 .compose(caughtUp -> schemas.withText(subject, content))
                 .compose(whole -> schemas.canonical(subject, whole, normalize))
-                .compose(ruling -> ruling instanceof Granted<Candidate> granted
+                .compose(registryResult -> registryResult instanceof Granted<Candidate> granted
                         ? attempt(subject, granted.value(), id, version, deadlineNanos)
-                        : Future.succeededFuture(((Denied<Candidate>) ruling).as()));
+                        : Future.succeededFuture(((Denied<Candidate>) registryResult).as()));
     }
 
-    private Future<Ruling<Stored>> attempt(
+    private Future<RegistryResult<Stored>> attempt(
             SubjectName subject, Candidate sent, int id, int version, long deadlineNanos) {
         SchemaCatalog catalog = copy.catalog();
         long basis = SchemaRegistry.basis(catalog, subject);
@@ -118,11 +118,11 @@ public final class Registrations {
                                             ? Future.succeededFuture(new Granted<>(stored(found.get(), complete)))
                                             : place(subject, candidate, id, version, basis, false));
                 })
-                .compose(ruling -> ruling instanceof Denied<Stored> denied
+                .compose(registryResult -> registryResult instanceof Denied<Stored> denied
                                 && denied.fault() == Fault.OUTDATED
                                 && clock.nowNanos() < deadlineNanos
                         ? copy.catchUp().compose(caughtUp -> attempt(subject, sent, id, version, deadlineNanos))
-                        : Future.succeededFuture(ruling));
+                        : Future.succeededFuture(registryResult));
     }
 
     private static Stored stored(SchemaVersion version, SchemaContent content) {
@@ -130,7 +130,7 @@ public final class Registrations {
     }
 
     /** Checks a schema's compatibility, unless it is imported or already registered, and writes it. */
-    private Future<Ruling<Stored>> place(
+    private Future<RegistryResult<Stored>> place(
             SubjectName subject, Candidate candidate, int id, int version, long basis, boolean imported) {
         boolean unasked = imported
                 || copy.catalog()
@@ -141,7 +141,7 @@ public final class Registrations {
                 .compose(complaints -> complaints.isEmpty()
                         ? schemas.submit(new Register(subject, candidate.content(), id, version, basis))
                         : Future.succeededFuture(new Denied<>(Fault.INCOMPATIBLE, incompatible(subject, complaints))))
-                .map(ruling -> ruling.map(
+                .map(registryResult -> registryResult.map(
                         registered -> new Stored(registered.id(), registered.version(), candidate.content())));
     }
 
@@ -167,7 +167,8 @@ public final class Registrations {
     }
 
     /** Returns the errors that would prevent registration; empty if there are none. */
-    public Future<Ruling<List<String>>> complaints(SubjectName subject, SchemaContent content, boolean normalize) {
+    public Future<RegistryResult<List<String>>> complaints(
+            SubjectName subject, SchemaContent content, boolean normalize) {
         return schemas.completed(subject, content)
                 .compose(complete -> complaints(subject, content, normalize, compared(subject, complete)));
     }
@@ -176,12 +177,12 @@ public final class Registrations {
      * Returns a schema's incompatibilities with the given versions at the subject's compatibility level; empty if there
      * are none.
      */
-    public Future<Ruling<List<String>>> complaints(
+    public Future<RegistryResult<List<String>>> complaints(
             SubjectName subject, SchemaContent content, boolean normalize, List<SchemaVersion> against) {
         return schemas.canonical(subject, content, normalize)
-                .compose(ruling -> ruling instanceof Granted<Candidate> granted
+                .compose(registryResult -> registryResult instanceof Granted<Candidate> granted
                         ? complaints(subject, granted.value().schema(), against).map(Granted::new)
-                        : Future.succeededFuture(((Denied<Candidate>) ruling).as()));
+                        : Future.succeededFuture(((Denied<Candidate>) registryResult).as()));
     }
 
     private Future<List<String>> complaints(SubjectName subject, ParsedSchema candidate, List<SchemaVersion> against) {

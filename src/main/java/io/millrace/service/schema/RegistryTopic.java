@@ -1,9 +1,9 @@
 package io.millrace.service.schema;
 
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.GroupConfig.InternalTopic;
 import io.millrace.service.metadata.InternalTopicService;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ final class RegistryTopic {
     Future<Outcome<Integer>> leader() {
         return topics.ensure(SchemaLog.TOPIC, wanted).map(outcome -> {
             if (outcome instanceof Outcome.Refused<TopicRegistration> refused) {
-                Refusal why = refused.refusal();
+                OperationError why = refused.refusal();
                 return Outcome.refused(why.reason(), SchemaLog.TOPIC + " could not be created: " + why.message());
             }
             return log.leader()

@@ -3,10 +3,10 @@ package io.millrace.service.schema;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.PartitionDirectory;
+import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.PartitionSnapshot;
 import io.millrace.peer.PeerCalls;
 import io.millrace.record.RecordSlice;
@@ -30,13 +30,12 @@ public final class SchemaLog {
     private static final int READ_BYTES = 1 << 20;
 
     private final FetchService own;
-    private final PartitionDirectory partitions;
+    private final HostedPartitions partitions;
     private final ClusterView cluster;
     private final PeerCalls peers;
     private final int nodeId;
 
-    public SchemaLog(
-            FetchService own, PartitionDirectory partitions, ClusterView cluster, PeerCalls peers, int nodeId) {
+    public SchemaLog(FetchService own, HostedPartitions partitions, ClusterView cluster, PeerCalls peers, int nodeId) {
         this.own = own;
         this.partitions = partitions;
         this.cluster = cluster;
@@ -46,7 +45,7 @@ public final class SchemaLog {
 
     /** Starts serving requests from other brokers. */
     public Future<Void> serve() {
-        return peers.serve(SchemaLogCall.KIND, this::readHere);
+        return peers.serve(SchemaLogRpc.KIND, this::readHere);
     }
 
     Optional<TopicRegistration> topic() {
@@ -65,22 +64,22 @@ public final class SchemaLog {
     }
 
     /** Reads committed batches from an offset, waiting at most {@code maxWaitMs} for the first. */
-    Future<Outcome<SchemaLogCall.Found>> read(long offset, int maxWaitMs) {
-        return ask(new SchemaLogCall.Question(offset, READ_BYTES, maxWaitMs));
+    Future<Outcome<SchemaLogRpc.Found>> read(long offset, int maxWaitMs) {
+        return ask(new SchemaLogRpc.Question(offset, READ_BYTES, maxWaitMs));
     }
 
     /** Returns the high watermark. */
     Future<Outcome<Long>> end() {
-        return ask(new SchemaLogCall.Question(SchemaLogCall.AT_END, 1, 0))
-                .map(outcome -> outcome.map(SchemaLogCall.Found::highWatermark));
+        return ask(new SchemaLogRpc.Question(SchemaLogRpc.AT_END, 1, 0))
+                .map(outcome -> outcome.map(SchemaLogRpc.Found::highWatermark));
     }
 
     /** Reads the batch that contains an offset. */
-    Future<Outcome<SchemaLogCall.Found>> readOne(long offset) {
-        return ask(new SchemaLogCall.Question(offset, 1, 0));
+    Future<Outcome<SchemaLogRpc.Found>> readOne(long offset) {
+        return ask(new SchemaLogRpc.Question(offset, 1, 0));
     }
 
-    private Future<Outcome<SchemaLogCall.Found>> ask(SchemaLogCall.Question question) {
+    private Future<Outcome<SchemaLogRpc.Found>> ask(SchemaLogRpc.Question question) {
         Optional<Integer> leader = leader();
         if (leader.isEmpty()) {
             return Future.succeededFuture(
@@ -88,17 +87,17 @@ public final class SchemaLog {
         }
         return leader.get() == nodeId
                 ? readHere(question)
-                : peers.call(leader.get(), SchemaLogCall.KIND, question, question.maxWaitMs() + PATIENCE_MS);
+                : peers.call(leader.get(), SchemaLogRpc.KIND, question, question.maxWaitMs() + PATIENCE_MS);
     }
 
-    private Future<Outcome<SchemaLogCall.Found>> readHere(SchemaLogCall.Question question) {
+    private Future<Outcome<SchemaLogRpc.Found>> readHere(SchemaLogRpc.Question question) {
         Optional<HostedPartition> hosted = topic().flatMap(topic -> partitions.find(topic.id(), 0));
         if (hosted.isEmpty()) {
             return Future.succeededFuture(
                     Outcome.refused(Reason.NOT_LEADER, "Broker " + nodeId + " has no replica of " + TOPIC + "."));
         }
         PartitionSnapshot snapshot = hosted.get().snapshot();
-        long from = question.offset() == SchemaLogCall.AT_END
+        long from = question.offset() == SchemaLogRpc.AT_END
                 ? snapshot.highWatermark().offset()
                 : Math.max(question.offset(), snapshot.logStartOffset());
         PartitionRead read = new PartitionRead(topic().orElseThrow().id(), TOPIC, 0, from, question.maxBytes(), -1, -1);
@@ -108,9 +107,9 @@ public final class SchemaLog {
     }
 
     /** Copies the fetched batches into memory and closes the slice. */
-    private static Outcome<SchemaLogCall.Found> inMemory(Outcome<FetchedPartition> outcome) {
+    private static Outcome<SchemaLogRpc.Found> inMemory(Outcome<FetchedPartition> outcome) {
         if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
-            return outcome.map(unused -> SchemaLogCall.Found.NOTHING);
+            return outcome.map(unused -> SchemaLogRpc.Found.NOTHING);
         }
         try (RecordSlice slice = done.value().records()) {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
@@ -118,7 +117,7 @@ public final class SchemaLog {
             while (bytes.hasRemaining() && count > 0) {
                 count = slice.read(bytes, bytes.position());
             }
-            return Outcome.done(new SchemaLogCall.Found(done.value().highWatermark(), bytes.flip()));
+            return Outcome.done(new SchemaLogRpc.Found(done.value().highWatermark(), bytes.flip()));
         } catch (IOException failure) {
             return Outcome.refused(Reason.STORAGE_ERROR, "Failed to read " + TOPIC + ": " + failure.getMessage());
         }

@@ -1,8 +1,8 @@
 package io.millrace.service.schema;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
-import io.millrace.common.Refusal.RecordFault;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.OperationError.RecordFault;
 import io.millrace.config.SchemaChecks;
 import io.millrace.coordinator.schema.SchemaCatalog;
 import io.millrace.coordinator.schema.SchemaVersion;
@@ -148,8 +148,8 @@ final class SchemaScan {
         return unparsed;
     }
 
-    Refusal refusal() {
-        return new Refusal(
+    OperationError refusal() {
+        return new OperationError(
                 Reason.INVALID_RECORD,
                 topic + " accepts only records with registered schemas: "
                         + faults.get(0).message() + ".",

@@ -1,14 +1,14 @@
 package io.millrace.service.schema;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
 import io.millrace.coordinator.schema.DataContract;
-import io.millrace.coordinator.schema.Ruling;
-import io.millrace.coordinator.schema.Ruling.Denied;
-import io.millrace.coordinator.schema.Ruling.Fault;
-import io.millrace.coordinator.schema.Ruling.Granted;
+import io.millrace.coordinator.schema.RegistryResult;
+import io.millrace.coordinator.schema.RegistryResult.Denied;
+import io.millrace.coordinator.schema.RegistryResult.Fault;
+import io.millrace.coordinator.schema.RegistryResult.Granted;
 import io.millrace.coordinator.schema.SchemaCatalog;
 import io.millrace.coordinator.schema.SchemaCommand;
 import io.millrace.coordinator.schema.SchemaContent;
@@ -33,14 +33,14 @@ public final class SchemaService {
     /** The number of most recent versions searched for a schema that has its references inlined. */
     private static final int MAX_RESOLVED = 100;
 
-    private final SchemaCopy copy;
+    private final SchemaRegistryReplica copy;
     private final SchemaTexts texts;
     private final ParsedSchemas parsed;
     private final CoordinatorDirectory<SchemaEvent> shards;
     private final RegistryTopic topic;
 
     SchemaService(
-            SchemaCopy copy,
+            SchemaRegistryReplica copy,
             SchemaTexts texts,
             ParsedSchemas parsed,
             CoordinatorDirectory<SchemaEvent> shards,
@@ -93,11 +93,11 @@ public final class SchemaService {
     }
 
     /** Finds the version of a subject that is equivalent to a schema, regardless of formatting. */
-    public Future<Ruling<Optional<SchemaVersion>>> find(
+    public Future<RegistryResult<Optional<SchemaVersion>>> find(
             SubjectName subject, SchemaContent content, boolean normalize, boolean withDeleted) {
-        return canonical(subject, content, normalize).compose(ruling -> {
-            if (!(ruling instanceof Granted<Candidate> granted)) {
-                return Future.succeededFuture(((Denied<Candidate>) ruling).as());
+        return canonical(subject, content, normalize).compose(registryResult -> {
+            if (!(registryResult instanceof Granted<Candidate> granted)) {
+                return Future.succeededFuture(((Denied<Candidate>) registryResult).as());
             }
             Candidate candidate = granted.value();
             return completed(subject, candidate.content())
@@ -196,7 +196,7 @@ public final class SchemaService {
         }
     }
 
-    Future<Ruling<Candidate>> canonical(SubjectName subject, SchemaContent sent, boolean normalize) {
+    Future<RegistryResult<Candidate>> canonical(SubjectName subject, SchemaContent sent, boolean normalize) {
         boolean normal = normalize || copy.catalog().settings().normalizes(subject);
         SchemaContent content = pinned(subject, sent);
         return parsed.of(subject, content).map(outcome -> {
@@ -213,27 +213,28 @@ public final class SchemaService {
     // ---- writes, on the leader
 
     /** Submits a command to the registry coordinator. */
-    public <T> Future<Ruling<T>> submit(SchemaCommand<T> command) {
+    public <T> Future<RegistryResult<T>> submit(SchemaCommand<T> command) {
         Optional<CoordinatorShard<SchemaEvent>> shard = shards.find(0);
         return shard.isEmpty()
                 ? Future.succeededFuture(new Denied<>(Fault.NO_LEADER, "This broker is not the registry leader."))
                 : shard.get().submit(command).map(SchemaService::ruling);
     }
 
-    private static <T> Ruling<T> ruling(Outcome<Ruling<T>> outcome) {
-        if (outcome instanceof Outcome.Done<Ruling<T>> done) {
+    private static <T> RegistryResult<T> ruling(Outcome<RegistryResult<T>> outcome) {
+        if (outcome instanceof Outcome.Done<RegistryResult<T>> done) {
             return done.value();
         }
-        Refusal refusal = ((Outcome.Refused<Ruling<T>>) outcome).refusal();
-        return switch (refusal.reason()) {
+        OperationError operationError = ((Outcome.Refused<RegistryResult<T>>) outcome).refusal();
+        return switch (operationError.reason()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE ->
-                new Denied<>(Fault.NO_LEADER, refusal.message());
-            default -> new Denied<>(Fault.STORE, refusal.message());
+                new Denied<>(Fault.NO_LEADER, operationError.message());
+            default -> new Denied<>(Fault.STORE, operationError.message());
         };
     }
 
     /** Soft-deletes a version, by default the latest, or permanently deletes a soft-deleted one. */
-    public Future<Ruling<Integer>> deleteVersion(SubjectName subject, Optional<Integer> number, boolean permanent) {
+    public Future<RegistryResult<Integer>> deleteVersion(
+            SubjectName subject, Optional<Integer> number, boolean permanent) {
         return copy.catchUp().compose(caughtUp -> {
             var versions = copy.catalog().versions(subject);
             Optional<SchemaVersion> found = number.isEmpty() ? versions.newest(permanent) : versions.find(number.get());

@@ -26,7 +26,7 @@ final class SchemaTexts {
     private static final int ATTEMPTS = 5;
 
     private final SchemaLog log;
-    private final SchemaCopy copy;
+    private final SchemaRegistryReplica copy;
     private final Cache<Key, SchemaContent> recent = CacheBuilder.newBuilder()
             .maximumWeight(MAX_CHARS)
             .weigher((Key key, SchemaContent content) -> ENTRY_CHARS
@@ -37,7 +37,7 @@ final class SchemaTexts {
 
     private record Key(String type, UUID guid) {}
 
-    SchemaTexts(SchemaLog log, SchemaCopy copy) {
+    SchemaTexts(SchemaLog log, SchemaRegistryReplica copy) {
         this.log = log;
         this.copy = copy;
     }
@@ -53,7 +53,7 @@ final class SchemaTexts {
 
     private Future<SchemaContent> read(SchemaVersion version, int attempts) {
         return log.readOne(version.offset()).compose(answer -> {
-            Optional<SchemaContent> found = answer instanceof Outcome.Done<SchemaLogCall.Found> done
+            Optional<SchemaContent> found = answer instanceof Outcome.Done<SchemaLogRpc.Found> done
                     ? in(done.value(), version)
                     : Optional.empty();
             if (found.isPresent()) {
@@ -68,7 +68,7 @@ final class SchemaTexts {
         });
     }
 
-    private static Optional<SchemaContent> in(SchemaLogCall.Found found, SchemaVersion version) {
+    private static Optional<SchemaContent> in(SchemaLogRpc.Found found, SchemaVersion version) {
         List<SchemaContent> content = new ArrayList<>(1);
         SchemaRecords.read(found.batches(), version.offset(), (event, offset) -> {
             if (offset == version.offset() && event instanceof SchemaEvent.Written written) {

@@ -1,9 +1,9 @@
 package io.millrace.service.schema;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.config.SchemaChecks;
-import io.millrace.service.data.RecordGuard;
+import io.millrace.service.data.ProduceValidator;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -13,23 +13,23 @@ import java.util.Optional;
  * Accepts only records that reference a schema registered for their topic. A mismatch may be caused by a recent
  * registration, so the local replica catches up and the records are checked again. Stateless and thread-safe.
  */
-final class SchemaValidation implements RecordGuard {
+final class SchemaValidation implements ProduceValidator {
     private static final int ROUNDS = 3;
 
-    private final SchemaCopy copy;
+    private final SchemaRegistryReplica copy;
     private final SchemaLookup lookup;
 
-    SchemaValidation(SchemaCopy copy, SchemaLookup lookup) {
+    SchemaValidation(SchemaRegistryReplica copy, SchemaLookup lookup) {
         this.copy = copy;
         this.lookup = lookup;
     }
 
     @Override
-    public Future<Optional<Refusal>> complaint(String topic, ByteBuffer records, SchemaChecks checks) {
+    public Future<Optional<OperationError>> complaint(String topic, ByteBuffer records, SchemaChecks checks) {
         return look(topic, records, checks, ROUNDS);
     }
 
-    private Future<Optional<Refusal>> look(String topic, ByteBuffer records, SchemaChecks checks, int rounds) {
+    private Future<Optional<OperationError>> look(String topic, ByteBuffer records, SchemaChecks checks, int rounds) {
         SchemaScan scan = new SchemaScan(topic, checks, copy.catalog(), lookup);
         scan.read(records.duplicate());
         if (scan.isClean()) {
@@ -46,8 +46,8 @@ final class SchemaValidation implements RecordGuard {
                         : Future.succeededFuture(Optional.of(unknown(topic))));
     }
 
-    private static Refusal unknown(String topic) {
-        return new Refusal(
+    private static OperationError unknown(String topic) {
+        return new OperationError(
                 Reason.NOT_ENOUGH_REPLICAS,
                 topic + " accepts only records with registered schemas, and the registry currently has no leader."
                         + " Retry the request.");

@@ -1,10 +1,10 @@
 package io.millrace.service.transaction;
 
 import io.millrace.cluster.InternalTopics;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.EndOffsets;
+import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.vertx.core.Future;
@@ -33,26 +33,26 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> write(TransactionMarker marker) {
+    public Future<List<Optional<OperationError>>> write(TransactionMarker marker) {
         List<TopicPartition> others = marker.partitions().stream()
                 .filter(partition -> !isOfGroups(partition))
                 .toList();
-        List<Future<Optional<Refusal>>> ended = marker.partitions().stream()
+        List<Future<Optional<OperationError>>> ended = marker.partitions().stream()
                 .filter(GroupTransactionMarkers::isOfGroups)
                 .map(partition -> end(marker, partition))
                 .toList();
         return partitions
                 .write(marker.withPartitions(others))
                 .compose(written -> Future.all(ended)
-                        .map(all -> inOrder(marker.partitions(), written, all.<Optional<Refusal>>list())));
+                        .map(all -> inOrder(marker.partitions(), written, all.<Optional<OperationError>>list())));
     }
 
     private static boolean isOfGroups(TopicPartition partition) {
         return partition.topic().equals(InternalTopics.CONSUMER_OFFSETS);
     }
 
-    private Future<Optional<Refusal>> end(TransactionMarker marker, TopicPartition partition) {
-        EndOffsets end = new EndOffsets(
+    private Future<Optional<OperationError>> end(TransactionMarker marker, TopicPartition partition) {
+        EndOffsetTransaction end = new EndOffsetTransaction(
                 marker.producerId(),
                 marker.producerEpoch(),
                 marker.coordinatorEpoch(),
@@ -60,20 +60,20 @@ public final class GroupTransactionMarkers implements TransactionMarkers {
                 marker.transactionVersion() >= EPOCH_PER_TRANSACTION);
         return groups.find(partition.partition())
                 .map(shard -> shard.submit(end).map(GroupTransactionMarkers::refusal))
-                .orElseGet(() -> Future.succeededFuture(Optional.of(new Refusal(
-                        Refusal.Reason.NOT_LEADER,
+                .orElseGet(() -> Future.succeededFuture(Optional.of(new OperationError(
+                        OperationError.Reason.NOT_LEADER,
                         "this broker is not the leader of " + partition + "; retry on the leader"))));
     }
 
-    private static Optional<Refusal> refusal(Outcome<EndOffsets.Reply> outcome) {
-        return outcome instanceof Outcome.Refused<EndOffsets.Reply> refused
+    private static Optional<OperationError> refusal(Outcome<EndOffsetTransaction.Reply> outcome) {
+        return outcome instanceof Outcome.Refused<EndOffsetTransaction.Reply> refused
                 ? Optional.of(refused.refusal())
                 : Optional.empty();
     }
 
-    private static List<Optional<Refusal>> inOrder(
-            List<TopicPartition> asked, List<Optional<Refusal>> written, List<Optional<Refusal>> ended) {
-        List<Optional<Refusal>> merged = new ArrayList<>(asked.size());
+    private static List<Optional<OperationError>> inOrder(
+            List<TopicPartition> asked, List<Optional<OperationError>> written, List<Optional<OperationError>> ended) {
+        List<Optional<OperationError>> merged = new ArrayList<>(asked.size());
         int nextWritten = 0;
         int nextEnded = 0;
         for (TopicPartition partition : asked) {

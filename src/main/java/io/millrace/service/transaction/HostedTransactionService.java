@@ -5,9 +5,9 @@ import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.runtime.CoordinatorDirectory;
 import io.millrace.coordinator.runtime.CoordinatorShard;
@@ -69,12 +69,12 @@ public final class HostedTransactionService implements TransactionService {
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> add(AddPartitions command) {
-        List<Optional<Refusal>> unknown =
+    public Future<List<Optional<OperationError>>> add(AddPartitions command) {
+        List<Optional<OperationError>> unknown =
                 command.partitions().stream().map(this::absence).toList();
         if (!command.verifyOnly() && unknown.stream().anyMatch(Optional::isPresent)) {
             return Future.succeededFuture(unknown.stream()
-                    .map(refusal -> refusal.or(() -> Optional.of(new Refusal(
+                    .map(refusal -> refusal.or(() -> Optional.of(new OperationError(
                             Reason.OPERATION_NOT_ATTEMPTED,
                             "The partition was not added, because other partitions in the request do not exist."))))
                     .toList());
@@ -88,22 +88,23 @@ public final class HostedTransactionService implements TransactionService {
     }
 
     /** A partition that is not in the metadata image cannot get a marker, so it must not join a transaction. */
-    private Optional<Refusal> absence(TopicPartition partition) {
+    private Optional<OperationError> absence(TopicPartition partition) {
         boolean known = cluster.image()
                 .topic(partition.topic())
                 .filter(topic -> topic.partition(partition.partition()).isPresent())
                 .isPresent();
         return known
                 ? Optional.empty()
-                : Optional.of(
-                        new Refusal(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));
+                : Optional.of(new OperationError(
+                        Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + partition + " does not exist."));
     }
 
     @Override
-    public Future<Optional<Refusal>> addOffsets(String transactionalId, ProducerIdentity producer, String groupId) {
+    public Future<Optional<OperationError>> addOffsets(
+            String transactionalId, ProducerIdentity producer, String groupId) {
         Optional<TopicRegistration> offsets = cluster.image().topic(InternalTopics.CONSUMER_OFFSETS);
         if (offsets.isEmpty()) {
-            return Future.succeededFuture(Optional.of(new Refusal(
+            return Future.succeededFuture(Optional.of(new OperationError(
                     Reason.COORDINATOR_NOT_AVAILABLE,
                     InternalTopics.CONSUMER_OFFSETS + " does not exist yet. Look up the group coordinator first.")));
         }

@@ -1,6 +1,6 @@
 package io.millrace.service.transaction;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.group.command.OffsetTransaction;
 import io.millrace.coordinator.group.command.TransactionVerified;
@@ -42,14 +42,15 @@ public final class OffsetTransactionEffects implements Effects {
     }
 
     /** A coordinator error would make the client rediscover its group coordinator, which is the wrong one. */
-    private static Refusal asRefusalOfCommit(Refusal refusal) {
-        return switch (refusal.reason()) {
+    private static OperationError asRefusalOfCommit(OperationError operationError) {
+        return switch (operationError.reason()) {
             case NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, NODE_NOT_AVAILABLE, THROTTLED ->
-                new Refusal(
-                        Refusal.Reason.COORDINATOR_NOT_AVAILABLE,
-                        "the transaction could not be verified; retry the request: " + refusal.message());
-            case PRODUCER_FENCED -> new Refusal(Refusal.Reason.INVALID_PRODUCER_EPOCH, refusal.message());
-            default -> refusal;
+                new OperationError(
+                        OperationError.Reason.COORDINATOR_NOT_AVAILABLE,
+                        "the transaction could not be verified; retry the request: " + operationError.message());
+            case PRODUCER_FENCED ->
+                new OperationError(OperationError.Reason.INVALID_PRODUCER_EPOCH, operationError.message());
+            default -> operationError;
         };
     }
 }

@@ -3,9 +3,9 @@ package io.millrace.service.transaction;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.PartitionRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.peer.PeerCalls;
 import io.vertx.core.Future;
@@ -36,9 +36,9 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> write(TransactionMarker marker) {
+    public Future<List<Optional<OperationError>>> write(TransactionMarker marker) {
         ClusterImage image = cluster.image();
-        Map<TopicPartition, Optional<Refusal>> results = new HashMap<>();
+        Map<TopicPartition, Optional<OperationError>> results = new HashMap<>();
         Map<Integer, List<TopicPartition>> byLeader = new TreeMap<>();
         for (TopicPartition partition : marker.partitions()) {
             Outcome<Integer> leader = leader(image, partition);
@@ -49,7 +49,7 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
                 results.put(partition, Optional.of(((Outcome.Refused<Integer>) leader).refusal()));
             }
         }
-        List<Future<List<Optional<Refusal>>>> calls = new ArrayList<>();
+        List<Future<List<Optional<OperationError>>>> calls = new ArrayList<>();
         byLeader.forEach((node, partitions) ->
                 calls.add(write(node, marker.withPartitions(partitions)).onSuccess(refusals -> {
                     for (int i = 0; i < partitions.size(); i++) {
@@ -72,7 +72,7 @@ public final class RoutedTransactionMarkers implements TransactionMarkers {
                 : Outcome.refused(Reason.LEADER_NOT_AVAILABLE, partition + " currently has no leader.");
     }
 
-    private Future<List<Optional<Refusal>>> write(int node, TransactionMarker marker) {
+    private Future<List<Optional<OperationError>>> write(int node, TransactionMarker marker) {
         return peers.call(node, TransactionMessages.MARKERS, marker, TIMEOUT_MS)
                 .map(answer -> TransactionMessages.forEach(marker.partitions(), answer));
     }

@@ -3,9 +3,9 @@ package io.millrace.service.transaction;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
@@ -41,9 +41,9 @@ public final class RoutedTransactionVerification implements TransactionVerificat
     }
 
     @Override
-    public Future<List<Optional<Refusal>>> check(TransactionCheck check) {
+    public Future<List<Optional<OperationError>>> check(TransactionCheck check) {
         Outcome<Integer> coordinator = coordinator(check.transactionalId());
-        Future<Outcome<List<Optional<Refusal>>>> answer = coordinator instanceof Outcome.Done<Integer> known
+        Future<Outcome<List<Optional<OperationError>>>> answer = coordinator instanceof Outcome.Done<Integer> known
                 ? peers.call(known.value(), TransactionMessages.CHECK, check, TIMEOUT_MS)
                 : Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<Integer>) coordinator).refusal()));
         return answer.map(answers -> TransactionMessages.forEach(check.partitions(), answers));

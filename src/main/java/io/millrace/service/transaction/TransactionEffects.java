@@ -3,9 +3,9 @@ package io.millrace.service.transaction;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.PartitionRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.runtime.Effects;
@@ -80,11 +80,14 @@ public final class TransactionEffects implements Effects {
     }
 
     private List<TopicPartition> left(
-            WriteMarkers wanted, List<TopicPartition> asked, List<Optional<Refusal>> refusals, ServingShard shard) {
+            WriteMarkers wanted,
+            List<TopicPartition> asked,
+            List<Optional<OperationError>> refusals,
+            ServingShard shard) {
         List<TopicPartition> left = new ArrayList<>();
         for (int i = 0; i < asked.size(); i++) {
             TopicPartition partition = asked.get(i);
-            Optional<Refusal> refusal = refusals.get(i);
+            Optional<OperationError> refusal = refusals.get(i);
             if (refusal.isPresent() && !isOver(wanted, partition, refusal.get(), shard)) {
                 log.debug("A transaction marker of '{}' is delayed: {}", wanted.transactionalId(), refusal.get());
                 left.add(partition);
@@ -94,15 +97,16 @@ public final class TransactionEffects implements Effects {
     }
 
     /** Returns whether a rejected marker is no longer needed. */
-    private boolean isOver(WriteMarkers wanted, TopicPartition partition, Refusal refusal, ServingShard shard) {
-        if (refusal.reason() == Reason.INVALID_PRODUCER_EPOCH
-                || refusal.reason() == Reason.TRANSACTION_COORDINATOR_FENCED) {
+    private boolean isOver(
+            WriteMarkers wanted, TopicPartition partition, OperationError operationError, ServingShard shard) {
+        if (operationError.reason() == Reason.INVALID_PRODUCER_EPOCH
+                || operationError.reason() == Reason.TRANSACTION_COORDINATOR_FENCED) {
             log.warn(
                     "{}: skipped the transaction marker of '{}', which is fenced by a newer producer or"
                             + " coordinator epoch: {}",
                     partition,
                     wanted.transactionalId(),
-                    refusal.message());
+                    operationError.message());
             return true;
         }
         return isGone(cluster.image(), partition, shard);

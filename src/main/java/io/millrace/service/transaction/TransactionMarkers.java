@@ -1,6 +1,6 @@
 package io.millrace.service.transaction;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -18,5 +18,5 @@ public interface TransactionMarkers {
      *     has written, and are not retriable. {@code UNKNOWN_TOPIC_OR_PARTITION}, {@code NOT_LEADER} and all others are
      *     retried
      */
-    Future<List<Optional<Refusal>>> write(TransactionMarker marker);
+    Future<List<Optional<OperationError>>> write(TransactionMarker marker);
 }

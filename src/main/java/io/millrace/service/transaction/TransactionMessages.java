@@ -1,8 +1,8 @@
 package io.millrace.service.transaction;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.peer.PeerCodec;
 import io.millrace.peer.PeerRequest;
@@ -28,26 +28,27 @@ import java.util.Optional;
 final class TransactionMessages {
     private static final int VERSION = 1;
 
-    static final PeerRequest<TransactionMarker, List<Optional<Refusal>>> MARKERS =
+    static final PeerRequest<TransactionMarker, List<Optional<OperationError>>> MARKERS =
             new PeerRequest<>("markers", VERSION, new MarkerCodec(), new AnswersCodec());
 
-    static final PeerRequest<TransactionCheck, List<Optional<Refusal>>> CHECK =
+    static final PeerRequest<TransactionCheck, List<Optional<OperationError>>> CHECK =
             new PeerRequest<>("transaction-check", VERSION, new CheckCodec(), new AnswersCodec());
 
     private TransactionMessages() {}
 
     /** Returns another broker's per-partition results, or the RPC's error for every partition. */
-    static List<Optional<Refusal>> forEach(List<TopicPartition> partitions, Outcome<List<Optional<Refusal>>> answer) {
-        if (answer instanceof Outcome.Done<List<Optional<Refusal>>> done
+    static List<Optional<OperationError>> forEach(
+            List<TopicPartition> partitions, Outcome<List<Optional<OperationError>>> answer) {
+        if (answer instanceof Outcome.Done<List<Optional<OperationError>>> done
                 && done.value().size() == partitions.size()) {
             return done.value();
         }
-        Refusal refusal = answer instanceof Outcome.Refused<List<Optional<Refusal>>> refused
+        OperationError operationError = answer instanceof Outcome.Refused<List<Optional<OperationError>>> refused
                 ? refused.refusal()
-                : new Refusal(
+                : new OperationError(
                         Reason.UNKNOWN_SERVER_ERROR,
                         "The response from another broker does not match the requested partitions.");
-        return Collections.nCopies(partitions.size(), Optional.of(refusal));
+        return Collections.nCopies(partitions.size(), Optional.of(operationError));
     }
 
     private static void writePartitions(DataOutput out, List<TopicPartition> partitions) throws IOException {
@@ -106,11 +107,11 @@ final class TransactionMessages {
         }
     }
 
-    private static final class AnswersCodec implements PeerCodec<List<Optional<Refusal>>> {
+    private static final class AnswersCodec implements PeerCodec<List<Optional<OperationError>>> {
         @Override
-        public void write(DataOutput out, List<Optional<Refusal>> answers) throws IOException {
+        public void write(DataOutput out, List<Optional<OperationError>> answers) throws IOException {
             out.writeInt(answers.size());
-            for (Optional<Refusal> answer : answers) {
+            for (Optional<OperationError> answer : answers) {
                 out.writeBoolean(answer.isPresent());
                 if (answer.isPresent()) {
                     out.writeUTF(answer.get().reason().name());
@@ -120,13 +121,13 @@ final class TransactionMessages {
         }
 
         @Override
-        public List<Optional<Refusal>> read(DataInput in) throws IOException {
+        public List<Optional<OperationError>> read(DataInput in) throws IOException {
             int count = in.readInt();
-            List<Optional<Refusal>> answers = new ArrayList<>();
+            List<Optional<OperationError>> answers = new ArrayList<>();
             for (int i = 0; i < count; i++) {
                 answers.add(
                         in.readBoolean()
-                                ? Optional.of(new Refusal(Reason.named(in.readUTF()), in.readUTF()))
+                                ? Optional.of(new OperationError(Reason.named(in.readUTF()), in.readUTF()))
                                 : Optional.empty());
             }
             return answers;

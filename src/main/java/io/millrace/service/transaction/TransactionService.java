@@ -1,7 +1,7 @@
 package io.millrace.service.transaction;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
@@ -23,10 +23,10 @@ public interface TransactionService {
      *
      * @return for each partition in order, the error, or empty on success
      */
-    Future<List<Optional<Refusal>>> add(AddPartitions command);
+    Future<List<Optional<OperationError>>> add(AddPartitions command);
 
     /** Adds the partition that holds the offsets of a group. */
-    Future<Optional<Refusal>> addOffsets(String transactionalId, ProducerIdentity producer, String groupId);
+    Future<Optional<OperationError>> addOffsets(String transactionalId, ProducerIdentity producer, String groupId);
 
     /**
      * Ends a transaction. The outcome is final on completion and becomes visible soon after.

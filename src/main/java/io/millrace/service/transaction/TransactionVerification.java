@@ -1,6 +1,6 @@
 package io.millrace.service.transaction;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -18,5 +18,5 @@ public interface TransactionVerification {
      *     INVALID_TXN_STATE} <li>Fatal for the transaction: {@code TRANSACTION_ABORTABLE} (only when not adding: the
      *     partition is not part of it) </ul>
      */
-    Future<List<Optional<Refusal>>> check(TransactionCheck check);
+    Future<List<Optional<OperationError>>> check(TransactionCheck check);
 }

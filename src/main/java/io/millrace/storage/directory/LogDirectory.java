@@ -6,9 +6,9 @@ import io.millrace.common.file.FileReplacement;
 import io.millrace.storage.LogLoader;
 import io.millrace.storage.PartitionLog;
 import io.millrace.storage.file.DeletionQueue;
+import io.millrace.storage.file.DiskSpaceReserve;
 import io.millrace.storage.file.LogFiles;
 import io.millrace.storage.file.PartitionMetadataFile;
-import io.millrace.storage.file.SpareRoom;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -284,7 +284,8 @@ public final class LogDirectory implements AutoCloseable {
     /** Checkpoints the log start offsets of this directory's logs, if any has changed. */
     void checkpointLogStarts(Collection<PartitionLog> logs) throws IOException {
         DirectoryCheckpoints marks = written.withStartsOf(logs);
-        SpareRoom.orWithSpare(path, () -> checkpoint(marks, logs)); // Deleted records free disk space only after this.
+        DiskSpaceReserve.orWithSpare(
+                path, () -> checkpoint(marks, logs)); // Deleted records free disk space only after this.
     }
 
     /** Writes the clean-shutdown marker, which tells the next startup that every log is intact and durable. */

@@ -1,7 +1,7 @@
 package io.millrace.storage.directory;
 
 import io.millrace.common.Clock;
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.file.FileReplacement;
@@ -12,8 +12,8 @@ import io.millrace.storage.LogEnvironment;
 import io.millrace.storage.LogLoader;
 import io.millrace.storage.PartitionLog;
 import io.millrace.storage.file.DeletionQueue;
+import io.millrace.storage.file.DiskSpaceReserve;
 import io.millrace.storage.file.FileOpener;
-import io.millrace.storage.file.SpareRoom;
 import io.millrace.storage.tier.ChunkFiles;
 import java.io.File;
 import java.io.IOException;
@@ -60,8 +60,8 @@ public final class LogManager implements AutoCloseable {
     private LogManager(
             LogEnvironment environment,
             String clusterId,
-            DirectoryOpening directories,
-            StartupLoad loaded,
+            OpenedLogDirectories directories,
+            ParallelLogLoader loaded,
             Map<TopicPartition, Path> interruptedMoves) {
         this.environment = environment;
         this.clusterId = clusterId;
@@ -118,10 +118,10 @@ public final class LogManager implements AutoCloseable {
             LogEnvironment environment,
             Optional<String> clusterId)
             throws StorageException {
-        DirectoryOpening directories = DirectoryOpening.open(config.logDirs());
+        OpenedLogDirectories directories = OpenedLogDirectories.open(config.logDirs());
         try {
             for (LogDirectory directory : directories.online()) {
-                SpareRoom.giveToStart(directory.path());
+                DiskSpaceReserve.giveToStart(directory.path());
             }
             String settled = NodeIdentity.settle(directories.online(), config.nodeId(), clusterId);
             Map<TopicPartition, Path> interrupted = LogMoves.settle(directories.online());
@@ -131,7 +131,7 @@ public final class LogManager implements AutoCloseable {
                     environment.deletions().add(leftover, 0);
                 }
             }
-            StartupLoad load = new StartupLoad(environment, topicConfigs);
+            ParallelLogLoader load = new ParallelLogLoader(environment, topicConfigs);
             load.load(directories.online(), config.numRecoveryThreadsPerDataDir());
             LogManager manager = new LogManager(environment, settled, directories, load, interrupted);
             environment.checkpoints().writers(manager::checkpoint, manager::checkpointLogStarts);
@@ -143,7 +143,7 @@ public final class LogManager implements AutoCloseable {
         } catch (IOException failed) {
             directories.close();
             throw new StorageException(
-                    "Cannot load the logs in " + config.logDirs() + ": " + FileReasons.of(failed)
+                    "Cannot load the logs in " + config.logDirs() + ": " + FileErrorMessages.of(failed)
                             + ". Check the disk and the file permissions.",
                     failed);
         }
@@ -314,7 +314,7 @@ public final class LogManager implements AutoCloseable {
                     }
                 });
                 directory.checkpoint(marks, held);
-                SpareRoom.keepSpare(directory.path());
+                DiskSpaceReserve.keepSpare(directory.path());
             }
             environment.backlog().recorded(backlogBytes);
         } finally {

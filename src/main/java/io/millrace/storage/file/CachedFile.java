@@ -1,6 +1,6 @@
 package io.millrace.storage.file;
 
-import io.millrace.common.FileReasons;
+import io.millrace.common.FileErrorMessages;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ public final class CachedFile {
         try {
             return tryPin(options);
         } catch (IOException failed) {
-            if (!FileReasons.isOutOfDescriptors(failed)) {
+            if (!FileErrorMessages.isOutOfDescriptors(failed)) {
                 throw failed;
             }
             files.closeSome();

@@ -32,7 +32,7 @@ public final class DeletionQueue {
 
     public void add(Path path, long delayMs) {
         long nowMs = clock.monotonicMs();
-        if (delayMs > 0 && SpareRoom.runsShort(FileReplacement.directoryOf(path))) {
+        if (delayMs > 0 && DiskSpaceReserve.runsShort(FileReplacement.directoryOf(path))) {
             entries.add(new Entry(path, nowMs));
             return;
         }

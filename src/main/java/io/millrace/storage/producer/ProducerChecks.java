@@ -1,7 +1,7 @@
 package io.millrace.storage.producer;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.CorruptRecordException;
@@ -35,7 +35,7 @@ final class ProducerChecks {
         boolean begins = batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict == ProducerVerdict.ACCEPTED && begins && origin == AppendOrigin.CLIENT) {
             return refused(
-                    Refusal.Reason.INVALID_TXN_STATE,
+                    OperationError.Reason.INVALID_TXN_STATE,
                     "producer %d (epoch %d) has no ongoing transaction that includes %s",
                     batch.producerId(),
                     batch.producerEpoch(),
@@ -63,7 +63,7 @@ final class ProducerChecks {
     private ProducerVerdict judgeWithinTransaction(RecordBatch batch, ProducerState state) {
         if (!batch.isTransactional()) {
             return refused(
-                    Refusal.Reason.INVALID_TXN_STATE,
+                    OperationError.Reason.INVALID_TXN_STATE,
                     "producer %d sent a non-transactional batch to %s, where it has an ongoing transaction",
                     state.producerId(),
                     partition);
@@ -72,7 +72,7 @@ final class ProducerChecks {
         return batch.producerEpoch() == state.producerEpoch()
                 ? ProducerVerdict.ACCEPTED
                 : refused(
-                        Refusal.Reason.INVALID_TXN_STATE,
+                        OperationError.Reason.INVALID_TXN_STATE,
                         "producer %d sent epoch %d to %s, where its transaction with epoch %d is still ongoing",
                         state.producerId(),
                         batch.producerEpoch(),
@@ -98,7 +98,7 @@ final class ProducerChecks {
         Optional<ControlRecord> marker = markerIn(batch);
         if (marker.isPresent() && marker.get().coordinatorEpoch() < state.coordinatorEpoch()) {
             return refused(
-                    Refusal.Reason.TRANSACTION_COORDINATOR_FENCED,
+                    OperationError.Reason.TRANSACTION_COORDINATOR_FENCED,
                     "a transaction marker of producer %d for %s has coordinator epoch %d, which is older than the"
                             + " current coordinator epoch %d",
                     state.producerId(),
@@ -114,7 +114,7 @@ final class ProducerChecks {
 
     private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {
         return refused(
-                Refusal.Reason.OUT_OF_ORDER_SEQUENCE,
+                OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
                 "producer %d (epoch %d) sent out-of-order sequence number %d to %s, where the last sequence"
                         + " number is %d in epoch %d",
                 state.producerId(),
@@ -127,7 +127,7 @@ final class ProducerChecks {
 
     private ProducerVerdict fenced(ProducerState state, RecordBatch batch) {
         return refused(
-                Refusal.Reason.INVALID_PRODUCER_EPOCH,
+                OperationError.Reason.INVALID_PRODUCER_EPOCH,
                 "producer %d sent epoch %d to %s, where its current epoch is %d",
                 state.producerId(),
                 batch.producerEpoch(),
@@ -136,8 +136,8 @@ final class ProducerChecks {
     }
 
     @FormatMethod
-    private static ProducerVerdict refused(Refusal.Reason reason, String template, Object... arguments) {
-        return new ProducerVerdict.Refused(new Refusal(reason, String.format(Locale.ROOT, template, arguments)));
+    private static ProducerVerdict refused(OperationError.Reason reason, String template, Object... arguments) {
+        return new ProducerVerdict.Refused(new OperationError(reason, String.format(Locale.ROOT, template, arguments)));
     }
 
     /**

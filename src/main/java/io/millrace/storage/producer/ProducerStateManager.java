@@ -2,7 +2,7 @@ package io.millrace.storage.producer;
 
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Invariants;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.record.ControlRecord;
 import io.millrace.record.CorruptRecordException;
@@ -66,8 +66,8 @@ public final class ProducerStateManager {
         ProducerVerdict verdict = checks.judge(batch, state, origin);
         boolean begins = origin.ofProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
         if (verdict == ProducerVerdict.ACCEPTED && begins && !memory.admitsTransaction()) {
-            return new ProducerVerdict.Refused(
-                    new Refusal(Refusal.Reason.THROTTLED, memory.reject("open another transaction on " + partition)));
+            return new ProducerVerdict.Refused(new OperationError(
+                    OperationError.Reason.THROTTLED, memory.reject("open another transaction on " + partition)));
         }
         return verdict;
     }

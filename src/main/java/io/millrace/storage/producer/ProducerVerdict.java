@@ -1,6 +1,6 @@
 package io.millrace.storage.producer;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 
 /** The result of validating a batch against the producer state. Immutable. */
 public sealed interface ProducerVerdict {
@@ -27,5 +27,5 @@ public sealed interface ProducerVerdict {
     record RepeatedMarker() implements ProducerVerdict {}
 
     /** The batch is rejected. */
-    record Refused(Refusal refusal) implements ProducerVerdict {}
+    record Refused(OperationError refusal) implements ProducerVerdict {}
 }

@@ -86,7 +86,7 @@ public final class BatchCursor {
 
     /**
      * Returns whether all bytes from the last position that {@link #next} examined are zero. They are then {@link
-     * PreparedSpace} rather than a batch, whose magic byte is never zero.
+     * PreallocatedSpace} rather than a batch, whose magic byte is never zero.
      */
     public boolean onlyZerosLeft() throws IOException {
         for (int at = position; at < endExclusive; at += window.limit()) {

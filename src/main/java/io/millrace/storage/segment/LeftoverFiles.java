@@ -108,7 +108,7 @@ public final class LeftoverFiles {
 
     private static long endOffset(Path records, long baseOffset) throws IOException {
         SegmentFile file = new SegmentFile(FileOpener.SYSTEM, records, Math.toIntExact(Files.size(records)));
-        OldSegments.Entries old = OldSegments.entriesOf(records);
+        LegacySegmentConverter.Entries old = LegacySegmentConverter.entriesOf(records);
         BatchCursor cursor = new BatchCursor(
                 file, old.sizeBytes(), file.sizeBytes(), ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES));
         long end = Math.max(baseOffset + 1, old.endOffset());

@@ -30,7 +30,7 @@ public final class LogSegment {
     private final SegmentFile records;
     private final SegmentIndexes indexes;
     /** Replaced by the owner when the verification expires. */
-    private volatile CheckedBytes checked;
+    private volatile VerifiedRange checked;
 
     private final int indexIntervalBytes;
     private final long createdMs;
@@ -58,7 +58,7 @@ public final class LogSegment {
         this.baseOffset = baseOffset;
         this.records = records;
         this.indexes = indexes;
-        this.checked = new CheckedBytes(records.sizeBytes());
+        this.checked = new VerifiedRange(records.sizeBytes());
         this.indexIntervalBytes = indexIntervalBytes;
         this.createdMs = createdMs;
     }
@@ -76,7 +76,7 @@ public final class LogSegment {
     }
 
     /** Returns the bytes that need no verification before they are served. Any thread. */
-    public CheckedBytes checked() {
+    public VerifiedRange checked() {
         return checked;
     }
 
@@ -89,7 +89,7 @@ public final class LogSegment {
             trustedSinceMs = nowMs;
         } else if (nowMs - trustedSinceMs >= TRUST_MS) {
             trustedSinceMs = nowMs;
-            checked = new CheckedBytes(records.sizeBytes());
+            checked = new VerifiedRange(records.sizeBytes());
         }
     }
 
@@ -201,7 +201,7 @@ public final class LogSegment {
     public void failIfDamaged(BatchCursor cursor) throws IOException {
         String damage = cursor.damage();
         if (damage != null) {
-            throw new DamagedBatchException(
+            throw new CorruptBatchException(
                     "No valid record batch at byte " + cursor.position() + " of " + records.path() + ": " + damage
                             + ". The file was modified or corrupted on disk. Restore the replica or delete the partition.");
         }

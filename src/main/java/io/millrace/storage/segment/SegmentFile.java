@@ -30,7 +30,7 @@ public final class SegmentFile {
     private boolean tailIsForeign;
 
     /** The preallocated zeros after {@link #sizeBytes}; written by the owner. */
-    private @Nullable PreparedSpace space;
+    private @Nullable PreallocatedSpace space;
 
     public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
         this(new CachedFile(files, path, true), sizeBytes);
@@ -213,11 +213,11 @@ public final class SegmentFile {
     }
 
     /**
-     * Returns a task that preallocates up to {@code target}; see {@link PreparedSpace}. Owner only. One worker must run
+     * Returns a task that preallocates up to {@code target}; see {@link PreallocatedSpace}. Owner only. One worker must run
      * the task before the next is requested. Its failure is harmless.
      */
     public Preparation prepare(int target) {
-        PreparedSpace present = space == null ? new PreparedSpace(sizeBytes) : space;
+        PreallocatedSpace present = space == null ? new PreallocatedSpace(sizeBytes) : space;
         space = present;
         return () -> {
             if (retain()) {

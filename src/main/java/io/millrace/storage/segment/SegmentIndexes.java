@@ -2,7 +2,7 @@ package io.millrace.storage.segment;
 
 import io.millrace.record.RecordBatch;
 import io.millrace.storage.file.FileOpener;
-import io.millrace.storage.file.ForcedContent;
+import io.millrace.storage.file.FsyncFailureGuard;
 import io.millrace.storage.file.LogFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ public final class SegmentIndexes {
     private final int indexIntervalBytes;
     private final AtomicReference<Trust> trust;
     private final TransactionIndex transactions;
-    private final ForcedContent content = new ForcedContent();
+    private final FsyncFailureGuard content = new FsyncFailureGuard();
     private volatile OffsetIndex offsets;
     private volatile TimeIndex times;
 

@@ -6,7 +6,7 @@ import static io.millrace.storage.segment.TransactionIndexFile.VERSION;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Invariants;
 import io.millrace.storage.file.FileOpener;
-import io.millrace.storage.file.ForcedContent;
+import io.millrace.storage.file.FsyncFailureGuard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -38,7 +38,7 @@ public final class TransactionIndex {
     /** Loaded lazily. */
     private final AtomicReference<@Nullable Entries> known = new AtomicReference<>();
 
-    private final ForcedContent content = new ForcedContent();
+    private final FsyncFailureGuard content = new FsyncFailureGuard();
 
     /** The entries that this object has fsynced. */
     private volatile @Nullable Entries forced;

@@ -59,7 +59,7 @@ final class BatchScan {
                 break;
             }
             if (!batch.crcIsValid()) {
-                throw new DamagedBytesException("the batch at byte " + (at + used) + " of " + what + " is corrupt");
+                throw new CorruptChunkException("the batch at byte " + (at + used) + " of " + what + " is corrupt");
             }
             visitor.visit(batch, at + used, window.slice(used, sizeBytes));
             used += sizeBytes;
@@ -78,6 +78,6 @@ final class BatchScan {
     }
 
     private static IOException notWhole(long at, String what) {
-        return new DamagedBytesException("no complete batch at byte " + at + " of " + what);
+        return new CorruptChunkException("no complete batch at byte " + at + " of " + what);
     }
 }

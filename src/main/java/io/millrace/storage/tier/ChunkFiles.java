@@ -13,8 +13,8 @@ public final class ChunkFiles {
         this.files = files;
     }
 
-    /** See {@link StoredChunk#write}. */
-    public StoredChunk write(Path path, ByteBuffer bytes, String what) throws IOException {
-        return StoredChunk.write(files, path, bytes, what);
+    /** See {@link CachedRemoteChunk#write}. */
+    public CachedRemoteChunk write(Path path, ByteBuffer bytes, String what) throws IOException {
+        return CachedRemoteChunk.write(files, path, bytes, what);
     }
 }

@@ -97,7 +97,7 @@ public final class ObjectStore {
     }
 
     /** An empty response without an ETag does not show that the object was stored, so its last byte is read back. */
-    private Future<Void> confirm(String key, ObjectBody body, StoreAnswer response) {
+    private Future<Void> confirm(String key, ObjectBody body, StoreResponse response) {
         if (!response.header("etag").isBlank() || body.sizeBytes() == 0) {
             return Future.succeededFuture();
         }
@@ -131,7 +131,7 @@ public final class ObjectStore {
         return tags;
     }
 
-    private Future<StoreAnswer> send(StoreRequest request, ObjectBody piece) {
+    private Future<StoreResponse> send(StoreRequest request, ObjectBody piece) {
         return settings.pace().admit(piece.sizeBytes()).compose(now -> ask(request, piece));
     }
 
@@ -155,7 +155,7 @@ public final class ObjectStore {
 
     private Future<Void> abort(String key, String id) {
         StoreRequest request = StoreRequest.of(HttpMethod.DELETE, key).asking("uploadId", id);
-        return once(request, ObjectBody.of(Buffer.buffer()), Intake.buffer(0, ERROR_BYTES))
+        return once(request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES))
                 .mapEmpty();
     }
 
@@ -171,7 +171,7 @@ public final class ObjectStore {
     public Future<Buffer> read(String key, int maxBytes) {
         StoreRequest request = StoreRequest.of(HttpMethod.GET, key);
         return ask(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, maxBytes + ERROR_BYTES)
-                .map(StoreAnswer::body);
+                .map(StoreResponse::body);
     }
 
     /** Reads exactly {@code length} bytes of an object, starting at {@code position}. */
@@ -193,9 +193,9 @@ public final class ObjectStore {
     private Future<Void> readNow(String key, long position, int length, byte[] into) {
         return again(
                         () -> {
-                            Intake intake = Intake.into(into, length, ERROR_BYTES);
-                            return once(range(key, position, length), ObjectBody.of(Buffer.buffer()), intake)
-                                    .compose(answer -> intake.count() == length
+                            ResponseBodySink responseBodySink = ResponseBodySink.into(into, length, ERROR_BYTES);
+                            return once(range(key, position, length), ObjectBody.of(Buffer.buffer()), responseBodySink)
+                                    .compose(answer -> responseBodySink.count() == length
                                             ? Future.succeededFuture(answer)
                                             : Future.failedFuture(tooShort(key, answer)));
                         },
@@ -207,7 +207,7 @@ public final class ObjectStore {
         return StoreRequest.of(HttpMethod.GET, key).with("range", "bytes=" + position + "-" + (position + length - 1));
     }
 
-    private StoreFailure tooShort(String key, StoreAnswer answer) {
+    private StoreFailure tooShort(String key, StoreResponse answer) {
         if (answer.status() != 206) {
             return StoreErrors.unexpected(
                     address(), StoreRequest.of(HttpMethod.GET, key), answer, "content that is not the requested range");
@@ -277,44 +277,45 @@ public final class ObjectStore {
 
     // ---- requests
 
-    private Future<StoreAnswer> ask(StoreRequest request, ObjectBody body) {
+    private Future<StoreResponse> ask(StoreRequest request, ObjectBody body) {
         return ask(request, body, 0, ERROR_BYTES);
     }
 
-    private Future<StoreAnswer> ask(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
-        return again(() -> once(request, body, Intake.buffer(expectedBytes, maxBytes)), 1);
+    private Future<StoreResponse> ask(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
+        return again(() -> once(request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)), 1);
     }
 
-    private Future<StoreAnswer> once(StoreRequest request, ObjectBody body, Intake intake) {
+    private Future<StoreResponse> once(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
         if (closed) {
             return Future.failedFuture("the broker is shutting down");
         }
         requests.accumulateAndGet(RequestCounts.one(Operation.of(request)), RequestCounts::plus);
-        return client.send(request, body, intake)
+        return client.send(request, body, responseBodySink)
                 .recover(failed -> Future.failedFuture(
                         failed instanceof UncheckedIOException gone
                                 ? gone
                                 : StoreErrors.silent(address(), request, failed)))
                 .compose(answer -> accept(
                         request,
-                        intake.isLent()
-                                ? new StoreAnswer(answer.status(), answer.headers(), intake.head(HEAD_BYTES))
+                        responseBodySink.isLent()
+                                ? new StoreResponse(
+                                        answer.status(), answer.headers(), responseBodySink.head(HEAD_BYTES))
                                 : answer));
     }
 
-    private Future<StoreAnswer> accept(StoreRequest request, StoreAnswer response) {
+    private Future<StoreResponse> accept(StoreRequest request, StoreResponse response) {
         if (!response.done() || ResponseCheck.isError(response)) {
             return Future.failedFuture(
                     StoreErrors.of(address(), settings.credentials().get(), request, response));
         }
         return ResponseCheck.defect(request, response)
-                .map(defect ->
-                        Future.<StoreAnswer>failedFuture(StoreErrors.unexpected(address(), request, response, defect)))
+                .map(defect -> Future.<StoreResponse>failedFuture(
+                        StoreErrors.unexpected(address(), request, response, defect)))
                 .orElseGet(() -> Future.succeededFuture(response));
     }
 
     /** Retries are idempotent, because the content under a key never changes. */
-    private Future<StoreAnswer> again(Supplier<Future<StoreAnswer>> attempt, int number) {
+    private Future<StoreResponse> again(Supplier<Future<StoreResponse>> attempt, int number) {
         long beganMs = clock.monotonicMs();
         return attempt.get().recover(failed -> {
             boolean hung = clock.monotonicMs() - beganMs
@@ -322,7 +323,7 @@ public final class ObjectStore {
             if (closed || hung || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
                 return Future.failedFuture(failed);
             }
-            Promise<StoreAnswer> later = Promise.promise();
+            Promise<StoreResponse> later = Promise.promise();
             vertx.setTimer(
                     FIRST_PAUSE_MS << (number - 1),
                     ignored -> again(attempt, number + 1).onComplete(later));

@@ -11,7 +11,7 @@ final class ResponseCheck {
     private ResponseCheck() {}
 
     /** Whether the body is an S3 error document. */
-    static boolean isError(StoreAnswer response) {
+    static boolean isError(StoreResponse response) {
         return XmlFields.rootOf(response.body()).equals("Error");
     }
 
@@ -19,7 +19,7 @@ final class ResponseCheck {
      * Describes unexpected content as a noun phrase, or returns empty if the content is valid. The caller checks the
      * length of a range.
      */
-    static Optional<String> defect(StoreRequest request, StoreAnswer response) {
+    static Optional<String> defect(StoreRequest request, StoreResponse response) {
         return switch (Operation.of(request)) {
             case PUT_OBJECT -> noBody(response).or(() -> checksum(request, response));
             case UPLOAD_PART ->
@@ -37,18 +37,18 @@ final class ResponseCheck {
         };
     }
 
-    private static Optional<String> noBody(StoreAnswer response) {
+    private static Optional<String> noBody(StoreResponse response) {
         return unless(response.body().toString().isBlank(), "an unexpected body");
     }
 
-    private static Optional<String> checksum(StoreRequest request, StoreAnswer response) {
+    private static Optional<String> checksum(StoreRequest request, StoreResponse response) {
         String sent = request.headers().get("x-amz-checksum-crc32c");
         String stored = response.header("x-amz-checksum-crc32c");
         return unless(
                 sent == null || stored.isEmpty() || stored.equals(sent), "a checksum that does not match the upload");
     }
 
-    private static Optional<String> document(StoreAnswer response, String root, String field) {
+    private static Optional<String> document(StoreResponse response, String root, String field) {
         XmlFields fields = XmlFields.of(response.body());
         return unless(fields.root().equals(root) && !fields.first(field).isEmpty(), "no " + root + " with " + field);
     }
@@ -73,7 +73,7 @@ final class ResponseCheck {
                         "a truncated listing without a new continuation token (ListObjectsV2 is required)"));
     }
 
-    private static Optional<String> range(StoreRequest request, StoreAnswer response) {
+    private static Optional<String> range(StoreRequest request, StoreResponse response) {
         String wanted = request.headers().getOrDefault("range", "").replace('=', ' ');
         String returned = response.header("content-range");
         return unless(
@@ -81,7 +81,7 @@ final class ResponseCheck {
                 "a different range of the object");
     }
 
-    private static boolean isHtml(StoreAnswer response) {
+    private static boolean isHtml(StoreResponse response) {
         String start = XmlFields.start(response.body()).toLowerCase(Locale.ROOT);
         return start.startsWith("<html") || start.startsWith("<!doctype html");
     }

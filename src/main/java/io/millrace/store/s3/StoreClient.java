@@ -27,7 +27,7 @@ final class StoreClient {
 
     private static final int PIECE_BYTES = 1 << 20;
 
-    private final FileFeed files;
+    private final FileBodySender files;
     private final StoreSettings settings;
     private final Clock clock;
     private final int silenceMs;
@@ -35,7 +35,7 @@ final class StoreClient {
 
     /** Creates a client that closes a connection after {@code silenceMs} of inactivity. */
     StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
-        this.files = new FileFeed(vertx, settings.connections());
+        this.files = new FileBodySender(vertx, settings.connections());
         this.settings = settings;
         this.clock = clock;
         this.silenceMs = silenceMs;
@@ -56,7 +56,7 @@ final class StoreClient {
     }
 
     /** Sends a request. The future succeeds for any HTTP status. */
-    Future<StoreAnswer> send(StoreRequest request, ObjectBody body, Intake intake) {
+    Future<StoreResponse> send(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
         StoreAddress address = settings.address();
         SortedMap<String, String> headers =
                 Signature.sign(request, address, settings.credentials().get(), Instant.ofEpochMilli(clock.nowMs()));
@@ -74,18 +74,18 @@ final class StoreClient {
         headers.forEach(options::putHeader);
         options.putHeader("content-length", Long.toString(body.sizeBytes()));
         return client.request(options)
-                .compose(open -> answer(open, body, intake))
-                .onComplete(done -> intake.end());
+                .compose(open -> answer(open, body, responseBodySink))
+                .onComplete(done -> responseBodySink.end());
     }
 
     /** The response may arrive before the body is fully sent, because the server can reject a request early. */
-    private Future<StoreAnswer> answer(HttpClientRequest open, ObjectBody body, Intake intake) {
+    private Future<StoreResponse> answer(HttpClientRequest open, ObjectBody body, ResponseBodySink responseBodySink) {
         open.exceptionHandler(told -> {}); // The response reports the failure too.
         open.connection().exceptionHandler(told -> {}); // Likewise.
-        AnswerTap.divert(open, intake);
+        ResponseBodyInterceptor.divert(open, responseBodySink);
         Future<Void> sent = files.send(body, open).onFailure(failed -> open.reset(0, failed));
         return open.response()
-                .compose(response -> read(response, intake))
+                .compose(response -> read(response, responseBodySink))
                 .timeout((long) MOST_SILENCES * silenceMs, TimeUnit.MILLISECONDS)
                 .recover(failed ->
                         Future.failedFuture(sent.cause() instanceof UncheckedIOException ofFile ? ofFile : failed))
@@ -97,15 +97,15 @@ final class StoreClient {
                 .onFailure(failed -> open.reset(0, failed)); // Otherwise a slow response would hold its connection.
     }
 
-    private static Future<StoreAnswer> read(HttpClientResponse response, Intake intake) {
-        Promise<StoreAnswer> whole = Promise.promise();
+    private static Future<StoreResponse> read(HttpClientResponse response, ResponseBodySink responseBodySink) {
+        Promise<StoreResponse> whole = Promise.promise();
         response.exceptionHandler(whole::tryFail)
                 .handler(refused -> {
-                    whole.tryFail("the response exceeds " + intake.maxBytes() + " bytes");
+                    whole.tryFail("the response exceeds " + responseBodySink.maxBytes() + " bytes");
                     response.request().reset();
                 })
-                .endHandler(end ->
-                        whole.tryComplete(new StoreAnswer(response.statusCode(), response.headers(), intake.rest())));
+                .endHandler(end -> whole.tryComplete(
+                        new StoreResponse(response.statusCode(), response.headers(), responseBodySink.rest())));
         return whole.future();
     }
 

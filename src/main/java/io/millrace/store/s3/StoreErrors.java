@@ -1,7 +1,7 @@
 package io.millrace.store.s3;
 
-import io.millrace.common.Quoted;
-import io.millrace.common.SocketReasons;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.SocketErrorMessages;
 import io.millrace.store.s3.StoreFailure.Kind;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
@@ -14,12 +14,12 @@ import javax.net.ssl.SSLException;
 final class StoreErrors {
     private StoreErrors() {}
 
-    static StoreFailure of(StoreAddress address, Credentials credentials, StoreRequest request, StoreAnswer answer) {
+    static StoreFailure of(StoreAddress address, Credentials credentials, StoreRequest request, StoreResponse answer) {
         XmlFields fields = XmlFields.of(answer.body());
         String code = fields.first("Code");
         String object = "Object " + request.key() + " in " + address;
         if (credentials.areMissing() && isAboutAuthentication(answer, code)) {
-            String said = answer.status() + (code.isEmpty() ? "" : " " + Quoted.inside(code));
+            String said = answer.status() + (code.isEmpty() ? "" : " " + EmbeddedMessage.inside(code));
             return inDoubt(
                     refused(
                             address,
@@ -76,7 +76,7 @@ final class StoreErrors {
                         isAboutRegion(address, fields, answer)
                                 ? elsewhere(fields, answer)
                                 : "the credentials are malformed ("
-                                        + Quoted.inside(words(code, fields.first("Message")))
+                                        + EmbeddedMessage.inside(words(code, fields.first("Message")))
                                         + "). Check the access key for stray characters.");
             case "PermanentRedirect", "TemporaryRedirect", "IllegalLocationConstraintException" ->
                 refused(address, elsewhere(fields, answer));
@@ -97,7 +97,7 @@ final class StoreErrors {
         };
     }
 
-    private static boolean isAboutAuthentication(StoreAnswer answer, String code) {
+    private static boolean isAboutAuthentication(StoreResponse answer, String code) {
         return (answer.status() == 400 && code.matches("InvalidArgument|InvalidRequest|MissingFields|"))
                 || answer.status() == 401
                 || answer.status() == 403
@@ -105,30 +105,33 @@ final class StoreErrors {
     }
 
     /** Stores use one code for a wrong region and for every other defect of the Authorization header. */
-    private static boolean isAboutRegion(StoreAddress address, XmlFields fields, StoreAnswer answer) {
+    private static boolean isAboutRegion(StoreAddress address, XmlFields fields, StoreResponse answer) {
         String region = region(fields, answer);
         return region.isEmpty()
                 ? fields.first("Message").toLowerCase(Locale.ROOT).matches("(?s).*(region '|region is|scope).*|")
                 : !region.equals(address.region());
     }
 
-    private static String region(XmlFields fields, StoreAnswer answer) {
+    private static String region(XmlFields fields, StoreResponse answer) {
         return fields.first("Region").isEmpty() ? answer.header("x-amz-bucket-region") : fields.first("Region");
     }
 
-    private static String elsewhere(XmlFields fields, StoreAnswer answer) {
+    private static String elsewhere(XmlFields fields, StoreResponse answer) {
         String region = region(fields, answer);
         return region.isEmpty()
                 ? "the bucket is in another region. Correct remote.store.region or remote.store.endpoint."
-                : "the bucket is in another region. Set remote.store.region=" + Quoted.inside(region) + ".";
+                : "the bucket is in another region. Set remote.store.region=" + EmbeddedMessage.inside(region) + ".";
     }
 
     private static StoreFailure other(
-            StoreAddress address, StoreRequest request, StoreAnswer answer, XmlFields fields, String code) {
+            StoreAddress address, StoreRequest request, StoreResponse answer, XmlFields fields, String code) {
         String object = "Object " + request.key() + " in " + address;
         if (answer.done()) {
             return unexpected(
-                    address, request, answer, "an error (" + Quoted.inside(words(code, fields.first("Message"))) + ")");
+                    address,
+                    request,
+                    answer,
+                    "an error (" + EmbeddedMessage.inside(words(code, fields.first("Message"))) + ")");
         }
         if (answer.status() == 404) {
             return request.key().isEmpty()
@@ -138,7 +141,8 @@ final class StoreErrors {
         if (answer.status() == 416) {
             return new StoreFailure(Kind.SPOILT, object + " is truncated.");
         }
-        String said = Quoted.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
+        String said =
+                EmbeddedMessage.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
         boolean forbidden = answer.status() == 403 || answer.status() == 401;
         StoreFailure failure = forbidden
                 ? refused(
@@ -150,7 +154,7 @@ final class StoreErrors {
     }
 
     /** For a response with a 2xx status and without the expected content. The request is retried. */
-    static StoreFailure unexpected(StoreAddress address, StoreRequest request, StoreAnswer answer, String content) {
+    static StoreFailure unexpected(StoreAddress address, StoreRequest request, StoreResponse answer, String content) {
         String said = answer.status() + " with " + content;
         return inDoubt(
                 new StoreFailure(
@@ -220,7 +224,7 @@ final class StoreErrors {
                 ? said
                 : new StoreFailure(
                         Kind.TEMPORARY,
-                        "Remote storage (" + address + ") is not responding: " + SocketReasons.of(cause) + "."
+                        "Remote storage (" + address + ") is not responding: " + SocketErrorMessages.of(cause) + "."
                                 + (cause instanceof SSLException
                                         ? " Check that remote.store.endpoint supports HTTPS, and that its certificate matches the host"
                                                 + " name and is signed by a CA in the JVM truststore or in remote.store.truststore.location."

@@ -20,7 +20,7 @@ public record StoreSettings(
         long partBytes,
         int connections,
         int attempts,
-        Pace pace,
+        TransferThrottle pace,
         Optional<TrustManagerFactory> trust) {
     public static final long PART_BYTES = 16 << 20;
 }

@@ -93,7 +93,7 @@ final class ManifestFile {
                 .number(sequence);
         DataFile data = file.file();
         out.number(file.isDeletes() ? POSITION_DELETES : DATA)
-                .text(TablePlace.ofData(location, data.name()))
+                .text(TablePaths.ofData(location, data.name()))
                 .text("PARQUET")
                 .number(data.rowCount())
                 .number(data.sizeBytes());

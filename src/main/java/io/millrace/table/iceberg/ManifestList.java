@@ -64,7 +64,7 @@ final class ManifestList {
     private static void entry(AvroBytes out, TableVersion table, Listed manifest, String location) {
         ManifestPart part = manifest.part();
         boolean isNew = part.isNew();
-        out.text(TablePlace.ofMetadata(location, part.name()))
+        out.text(TablePaths.ofMetadata(location, part.name()))
                 .number(manifest.lengthBytes())
                 .number(0)
                 .number(part.isDeletes() ? 1 : 0)

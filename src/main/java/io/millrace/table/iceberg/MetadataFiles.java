@@ -39,7 +39,7 @@ public final class MetadataFiles {
         long newest = listed.isEmpty() ? 0 : listed.get(listed.size() - 1).sequence();
         long oldest =
                 listed.isEmpty() ? table.schemas().lastKey() : listed.get(0).sequence();
-        return TablePlace.ofMetadata(location, oldest + "-" + newest + ".metadata.json");
+        return TablePaths.ofMetadata(location, oldest + "-" + newest + ".metadata.json");
     }
 
     static String listName(long sequence) {

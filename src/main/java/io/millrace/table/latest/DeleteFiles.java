@@ -7,12 +7,12 @@ import io.millrace.parquet.read.ParquetReader;
 import io.millrace.table.Column;
 import io.millrace.table.ColumnType;
 import io.millrace.table.DataFile;
-import io.millrace.table.FileParts;
-import io.millrace.table.NewFiles;
+import io.millrace.table.DataFileFactory;
+import io.millrace.table.FileRangeReader;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.TableFile;
-import io.millrace.table.iceberg.TablePlace;
+import io.millrace.table.iceberg.TablePaths;
 import io.millrace.table.iceberg.TableVersion;
 import io.millrace.table.rows.KeyBlock;
 import java.io.IOException;
@@ -47,12 +47,12 @@ public final class DeleteFiles {
 
     private final TableVersion table;
     private final String location;
-    private final FileParts parts;
-    private final NewFiles target;
+    private final FileRangeReader parts;
+    private final DataFileFactory target;
     private final Map<String, List<TableFile>> byDataFile = new HashMap<>();
 
     /** @param location the prefix of the table's file paths */
-    public DeleteFiles(TableVersion table, String location, FileParts parts, NewFiles target) {
+    public DeleteFiles(TableVersion table, String location, FileRangeReader parts, DataFileFactory target) {
         this.table = table;
         this.location = location;
         this.parts = parts;
@@ -80,7 +80,7 @@ public final class DeleteFiles {
         return table;
     }
 
-    FileParts parts() {
+    FileRangeReader parts() {
         return parts;
     }
 
@@ -162,6 +162,6 @@ public final class DeleteFiles {
     }
 
     private byte[] path(DataFile data) {
-        return TablePlace.ofData(location, data.name()).getBytes(StandardCharsets.UTF_8);
+        return TablePaths.ofData(location, data.name()).getBytes(StandardCharsets.UTF_8);
     }
 }

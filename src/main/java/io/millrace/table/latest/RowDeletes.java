@@ -6,7 +6,7 @@ import io.millrace.table.iceberg.TableFile;
 import io.millrace.table.rows.KeyBlock;
 import io.millrace.table.rows.KeyTable;
 import io.millrace.table.rows.LatestRows;
-import io.millrace.table.rows.Places;
+import io.millrace.table.rows.RowPositions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -39,13 +39,13 @@ public final class RowDeletes {
             KeyBlock.read(file.file(), deletes.parts(), (row, high, low) -> {
                 int slot = (high | low) == 0 ? -1 : keys.find(high, low);
                 if (slot >= 0) {
-                    keys.setOther(slot, file.isDeletes() ? LatestRows.NONE : Places.of(number, row));
+                    keys.setOther(slot, file.isDeletes() ? LatestRows.NONE : RowPositions.of(number, row));
                 }
             });
         }
         Map<Integer, BitSet> deleted = new TreeMap<>();
-        LongConsumer delete = place -> deleted.computeIfAbsent(Places.file(place), first -> new BitSet())
-                .set(Math.toIntExact(Places.row(place)));
+        LongConsumer delete = place -> deleted.computeIfAbsent(RowPositions.file(place), first -> new BitSet())
+                .set(Math.toIntExact(RowPositions.row(place)));
         for (int index = 0; index < rows.obsolete().count(); index++) {
             delete.accept(rows.obsolete().get(index));
         }

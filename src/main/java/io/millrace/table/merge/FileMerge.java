@@ -4,8 +4,8 @@ import io.millrace.parquet.ParquetFile;
 import io.millrace.parquet.read.ParquetReader;
 import io.millrace.parquet.read.RowCopy;
 import io.millrace.table.DataFile;
-import io.millrace.table.FileParts;
-import io.millrace.table.NewFiles;
+import io.millrace.table.DataFileFactory;
+import io.millrace.table.FileRangeReader;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.Deletes;
 import io.millrace.table.iceberg.TableFile;
@@ -53,8 +53,8 @@ public final class FileMerge {
             List<TableFile> files,
             SkippedRows skipped,
             boolean hasKeys,
-            FileParts parts,
-            NewFiles target)
+            FileRangeReader parts,
+            DataFileFactory target)
             throws IOException {
         List<Input> inputs = new ArrayList<>();
         for (TableFile file : files) {
@@ -84,7 +84,7 @@ public final class FileMerge {
         }
     }
 
-    private static void copyKeys(Input input, FileParts parts, KeyBlock keys) throws IOException {
+    private static void copyKeys(Input input, FileRangeReader parts, KeyBlock keys) throws IOException {
         KeyBlock.read(input.file().file(), parts, (row, high, low) -> {
             if (!input.skipped().get(Math.toIntExact(row))) {
                 keys.add(high, low);

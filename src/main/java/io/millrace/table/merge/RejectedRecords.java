@@ -3,7 +3,7 @@ package io.millrace.table.merge;
 import io.millrace.parquet.read.ColumnReader;
 import io.millrace.parquet.read.ParquetReader;
 import io.millrace.table.DataFile;
-import io.millrace.table.FileParts;
+import io.millrace.table.FileRangeReader;
 import io.millrace.table.RejectionReasons;
 import io.millrace.table.TableColumns;
 import io.millrace.table.iceberg.OffsetRange;
@@ -28,7 +28,7 @@ public final class RejectedRecords {
     private static final long MAX_GAP = 1_000;
 
     private final Iterator<TableFile> files;
-    private final FileParts parts;
+    private final FileRangeReader parts;
     private final Map<String, BitSet> found = new HashMap<>();
     private final Map<String, Long> missingReasons = new HashMap<>();
 
@@ -41,7 +41,7 @@ public final class RejectedRecords {
 
     private record Row(int position, String reason) {}
 
-    public RejectedRecords(List<TableFile> files, FileParts parts) {
+    public RejectedRecords(List<TableFile> files, FileRangeReader parts) {
         this.files = files.iterator();
         this.parts = parts;
     }

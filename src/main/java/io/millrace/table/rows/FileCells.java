@@ -54,16 +54,16 @@ final class FileCells {
     }
 
     /** Returns the cell for a mapping. For a top-level record, the cell's fields are the table's columns. */
-    Cell cell(Placement placement) {
-        Cell[] parts = placement.parts().stream().map(this::cell).toArray(Cell[]::new);
-        Spot spot = spots.get(placement.columnId());
+    Cell cell(ColumnMapping columnMapping) {
+        Cell[] parts = columnMapping.parts().stream().map(this::cell).toArray(Cell[]::new);
+        Spot spot = spots.get(columnMapping.columnId());
         if (spot == null) {
             return new StructCell(ROW, List.of(), 0, 0, parts, List.of());
         }
         Column column = spot.column();
         if (column.type() instanceof Struct struct) {
             return new StructCell(
-                    column, spot.leaves(), spot.missing(), spot.present(), parts, unfilled(struct, placement));
+                    column, spot.leaves(), spot.missing(), spot.present(), parts, unfilled(struct, columnMapping));
         }
         return parts.length == 0
                 ? new LeafCell(column, spot.leaves().get(0), spot.missing())
@@ -77,9 +77,9 @@ final class FileCells {
                         parts[parts.length - 1]);
     }
 
-    private List<Leaf> unfilled(Struct struct, Placement placement) {
+    private List<Leaf> unfilled(Struct struct, ColumnMapping columnMapping) {
         Set<Integer> filled = new HashSet<>();
-        placement.parts().forEach(part -> filled.add(part.columnId()));
+        columnMapping.parts().forEach(part -> filled.add(part.columnId()));
         List<Leaf> unfilled = new ArrayList<>();
         for (Column part : struct.columns()) {
             Spot spot = spots.get(part.id());

@@ -1,7 +1,7 @@
 package io.millrace.table.rows;
 
 import io.millrace.table.DataFile;
-import io.millrace.table.FileParts;
+import io.millrace.table.FileRangeReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -49,7 +49,7 @@ public final class KeyBlock {
     }
 
     /** The block for a delete file: the keys whose last row in the data file is among the deleted ones. */
-    public static ByteBuffer ofDeletedKeys(DataFile data, FileParts parts, BitSet deleted) throws IOException {
+    public static ByteBuffer ofDeletedKeys(DataFile data, FileRangeReader parts, BitSet deleted) throws IOException {
         KeyTable keys = new KeyTable();
         read(data, parts, (row, high, low) -> {
             if ((high | low) == 0) {
@@ -77,7 +77,7 @@ public final class KeyBlock {
     }
 
     /** Reads a file's block and passes its hashes to the sink. */
-    public static void read(DataFile data, FileParts parts, Sink sink) throws IOException {
+    public static void read(DataFile data, FileRangeReader parts, Sink sink) throws IOException {
         Source file = (position, length) -> parts.read(data.name(), position, length);
         long fileBytes = data.sizeBytes();
         int tailBytes = (int) Math.min(PIECE_BYTES, fileBytes);

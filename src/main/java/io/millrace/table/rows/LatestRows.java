@@ -22,7 +22,7 @@ public final class LatestRows {
     private final MessageDigest digest;
     private final ByteBuffer hash = ByteBuffer.allocate(32);
     private final KeyTable keys = new KeyTable();
-    private final Places obsolete = new Places();
+    private final RowPositions obsolete = new RowPositions();
     private final KeyBlock block = new KeyBlock();
 
     LatestRows() {
@@ -47,7 +47,7 @@ public final class LatestRows {
             return;
         }
         int slot = slot(partition, key);
-        replace(slot, Places.of(file, row));
+        replace(slot, RowPositions.of(file, row));
         block.add(keys.high(slot), keys.low(slot));
     }
 
@@ -83,7 +83,7 @@ public final class LatestRows {
      * Returns the rows superseded by later records of the same translation. Files are identified by their index in its
      * result.
      */
-    public Places obsolete() {
+    public RowPositions obsolete() {
         return obsolete;
     }
 }

@@ -2,9 +2,9 @@ package io.millrace.table.rows;
 
 import io.millrace.record.RecordHeader;
 import io.millrace.schema.FramedPayload;
-import io.millrace.schema.MisfitException;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.table.DataFile;
-import io.millrace.table.NewFiles;
+import io.millrace.table.DataFileFactory;
 import io.millrace.table.RejectionReasons;
 import io.millrace.table.SourceSchemas;
 import io.millrace.table.TableColumns;
@@ -24,10 +24,10 @@ public final class RangeTranslator implements RangeTranslation {
             "The record timestamp is out of range for the table: it is more than 292,000 years from 1970,"
                     + " which overflows a 64-bit microsecond column.";
 
-    private final NewFiles files;
-    private final NewFiles rejectedFiles;
-    private final RowSide keys;
-    private final RowSide values;
+    private final DataFileFactory files;
+    private final DataFileFactory rejectedFiles;
+    private final PayloadTranslator keys;
+    private final PayloadTranslator values;
     private final List<DataFile> finished = new ArrayList<>();
     private final Map<String, Long> reasons = new LinkedHashMap<>();
     private long finishedBytes;
@@ -46,23 +46,28 @@ public final class RangeTranslator implements RangeTranslation {
      *     tracked
      */
     public RangeTranslator(
-            TableColumns table, NewFiles files, NewFiles rejectedFiles, RowSchemas schemas, boolean isLatest) {
+            TableColumns table,
+            DataFileFactory files,
+            DataFileFactory rejectedFiles,
+            RowSchemas schemas,
+            boolean isLatest) {
         this.latest = isLatest ? new LatestRows() : null;
         this.table = table;
         this.files = files;
         this.rejectedFiles = rejectedFiles;
-        this.keys = RowSide.keys(schemas);
-        this.values = RowSide.values(schemas);
+        this.keys = PayloadTranslator.keys(schemas);
+        this.values = PayloadTranslator.values(schemas);
     }
 
     /** Starts a translation for an append-only table. */
-    public RangeTranslator(TableColumns table, NewFiles files, NewFiles rejectedFiles, RowSchemas schemas) {
+    public RangeTranslator(
+            TableColumns table, DataFileFactory files, DataFileFactory rejectedFiles, RowSchemas schemas) {
         this(table, files, rejectedFiles, schemas, false);
     }
 
     @Override
     public void beginEmptyTable() {
-        table = FirstColumns.known(table);
+        table = InitialColumns.known(table);
         hasOnlyExpectedColumns = true;
     }
 
@@ -79,15 +84,15 @@ public final class RangeTranslator implements RangeTranslation {
             latest.gone(partition, key);
             return;
         }
-        if (!Moments.fits(timestampMs)) {
+        if (!RecordTimestamps.fits(timestampMs)) {
             reject(partition, offset, timestampMs, key, value, headers, TOO_FAR_AWAY);
             return;
         }
-        RowSide side = keys;
+        PayloadTranslator side = keys;
         try {
-            RowSide.Payload keyPayload = key == null ? null : payload(keys, key, headers);
+            PayloadTranslator.Payload keyPayload = key == null ? null : payload(keys, key, headers);
             side = values;
-            RowSide.Payload valuePayload = value == null ? null : payload(values, value, headers);
+            PayloadTranslator.Payload valuePayload = value == null ? null : payload(values, value, headers);
             RowFile file = fileOf(table);
             file.begin(partition, offset, timestampMs, headers);
             if (valuePayload != null) {
@@ -101,7 +106,7 @@ public final class RangeTranslator implements RangeTranslation {
             if (latest != null) {
                 latest.row(partition, key, finished.size(), file.rowCount() - 1);
             }
-        } catch (MisfitException misfit) {
+        } catch (SchemaMismatchException misfit) {
             if (rows != null) {
                 rows.abandonRow();
             }
@@ -116,7 +121,7 @@ public final class RangeTranslator implements RangeTranslation {
     }
 
     private static Optional<FramedPayload> framed(
-            RowSide side, @Nullable ByteBuffer payload, List<RecordHeader> headers) {
+            PayloadTranslator side, @Nullable ByteBuffer payload, List<RecordHeader> headers) {
         return payload == null ? Optional.empty() : side.framed(payload, headers);
     }
 
@@ -145,9 +150,9 @@ public final class RangeTranslator implements RangeTranslation {
                         value);
     }
 
-    private RowSide.Payload payload(RowSide side, ByteBuffer bytes, List<RecordHeader> headers)
-            throws IOException, MisfitException {
-        RowSide.Payload payload = side.payload(bytes, headers, table);
+    private PayloadTranslator.Payload payload(PayloadTranslator side, ByteBuffer bytes, List<RecordHeader> headers)
+            throws IOException, SchemaMismatchException {
+        PayloadTranslator.Payload payload = side.payload(bytes, headers, table);
         if (hasOnlyExpectedColumns && rows == null && payload.format() instanceof PlainRows) {
             table = side.withoutExpectedColumns(table);
         }

@@ -4,7 +4,7 @@ import io.millrace.parquet.Leaf;
 import io.millrace.parquet.ParquetFile;
 import io.millrace.schema.FramedPayload;
 import io.millrace.table.DataFile;
-import io.millrace.table.NewFiles.NewFile;
+import io.millrace.table.DataFileFactory.NewFile;
 import io.millrace.table.TableColumns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -37,7 +37,7 @@ final class RejectedFile implements AutoCloseable {
             throws IOException {
         leaves.get(0).put(0, (long) partition);
         leaves.get(1).put(0, offset);
-        leaves.get(2).put(0, Moments.microsOf(timestampMs));
+        leaves.get(2).put(0, RecordTimestamps.microsOf(timestampMs));
         leaves.get(3).put(0, text(reason));
         keySchema.ifPresent(framed -> leaves.get(4).put(0, text(framed.tag().toString())));
         valueSchema.ifPresent(framed -> leaves.get(5).put(0, text(framed.tag().toString())));

@@ -10,7 +10,7 @@ import io.millrace.table.ColumnType.ListOf;
 import io.millrace.table.ColumnType.MapOf;
 import io.millrace.table.ColumnType.Struct;
 import io.millrace.table.DataFile;
-import io.millrace.table.NewFiles.NewFile;
+import io.millrace.table.DataFileFactory.NewFile;
 import io.millrace.table.TableColumns;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +29,7 @@ final class RowFile implements AutoCloseable {
     private TableColumns columns;
     private final ParquetFile file;
     private final FileCells cells;
-    private final Map<Placement, Cell> known = new HashMap<>();
+    private final Map<ColumnMapping, Cell> known = new HashMap<>();
     private final Leaf partitions;
     private final Leaf offsets;
     private final Leaf timestamps;
@@ -83,7 +83,7 @@ final class RowFile implements AutoCloseable {
     void begin(int partition, long offset, long timestampMs, List<RecordHeader> headers) {
         partitions.put(0, (long) partition);
         offsets.put(0, offset);
-        timestamps.put(0, Moments.microsOf(timestampMs));
+        timestamps.put(0, RecordTimestamps.microsOf(timestampMs));
         int level = 0;
         for (RecordHeader header : headers) {
             headerKeys.put(level, header.key().getBytes(StandardCharsets.UTF_8));
@@ -97,11 +97,11 @@ final class RowFile implements AutoCloseable {
     }
 
     /** Returns the cell that receives the row's key or value. */
-    Cell cell(Placement placement) {
-        Cell cell = known.get(placement);
+    Cell cell(ColumnMapping columnMapping) {
+        Cell cell = known.get(columnMapping);
         if (cell == null) {
-            cell = cells.cell(placement);
-            known.put(placement, cell);
+            cell = cells.cell(columnMapping);
+            known.put(columnMapping, cell);
         }
         return cell;
     }

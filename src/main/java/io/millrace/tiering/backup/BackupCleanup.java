@@ -1,6 +1,6 @@
 package io.millrace.tiering.backup;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.store.BackupIndex.Entry;
 import io.millrace.store.ObjectNames;
@@ -24,18 +24,18 @@ import java.util.stream.Stream;
  * {@link BundleBackups}.
  */
 public final class BackupCleanup {
-    private final BackupTools tools;
+    private final BackupContext tools;
     private final BundleBackups backups;
     private final long intervalMs;
     private long dueMs;
 
     /** Partitions whose topic was absent at the last check. The backup of the metadata may name a topic for a while after its deletion. */
-    private Set<TierKey> absentBefore = Set.of();
+    private Set<TieredPartitionId> absentBefore = Set.of();
 
     /** Where the scan for per-partition backups continues; empty between two scans. */
     private Optional<String> scanToken = Optional.empty();
 
-    public BackupCleanup(BackupTools tools, BundleBackups backups, long intervalMs) {
+    public BackupCleanup(BackupContext tools, BundleBackups backups, long intervalMs) {
         this.tools = tools;
         this.backups = backups;
         this.intervalMs = intervalMs;
@@ -65,15 +65,15 @@ public final class BackupCleanup {
 
     private Future<Void> dropObsolete(
             Map<Integer, String> keys, Predicate<TopicId> topicExists, IntPredicate removedNode) {
-        Map<TierKey, Entry> retired = backups.ledger().retired();
+        Map<TieredPartitionId, Entry> retired = backups.ledger().retired();
         List<Integer> removed = keys.keySet().stream().filter(removedNode::test).toList();
-        Set<TierKey> absent = absentBefore;
+        Set<TieredPartitionId> absent = absentBefore;
         absentBefore = Set.of();
         if (retired.isEmpty() && removed.isEmpty()) {
             return Future.succeededFuture();
         }
-        Map<TierKey, Integer> newestEpochs = new HashMap<>();
-        Map<Integer, Map<TierKey, Entry>> ofRemoved = new HashMap<>();
+        Map<TieredPartitionId, Integer> newestEpochs = new HashMap<>();
+        Map<Integer, Map<TieredPartitionId, Entry>> ofRemoved = new HashMap<>();
         return Steps.forEach(
                         keys.entrySet(),
                         node -> NodeIndexes.read(tools.store(), node.getValue())
@@ -91,7 +91,7 @@ public final class BackupCleanup {
                                         ? Future.succeededFuture()
                                         : Future.failedFuture(failure)))
                 .compose(read -> {
-                    Predicate<Map.Entry<TierKey, Entry>> obsolete = entry -> (absent.contains(entry.getKey())
+                    Predicate<Map.Entry<TieredPartitionId, Entry>> obsolete = entry -> (absent.contains(entry.getKey())
                                     && !topicExists.test(entry.getKey().topicId()))
                             || newestEpochs.getOrDefault(entry.getKey(), -1)
                                     > entry.getValue().leaderEpoch();
@@ -143,7 +143,7 @@ public final class BackupCleanup {
             return false;
         }
         return TopicId.parse(path[0])
-                .map(topic -> backups.publishedEntries().get(new TierKey(topic, Integer.parseInt(path[1]))))
+                .map(topic -> backups.publishedEntries().get(new TieredPartitionId(topic, Integer.parseInt(path[1]))))
                 .filter(entry -> entry.leaderEpoch() >= ObjectNames.termOf(path[2]))
                 .isPresent();
     }

@@ -1,13 +1,13 @@
 package io.millrace.tiering.backup;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.BackupBundle;
 import java.io.IOException;
 import java.util.Optional;
 
 /** The committed part of a log that this broker leads, as of the start of a backup round. */
 public interface BackupSource {
-    TierKey key();
+    TieredPartitionId key();
 
     int leaderEpoch();
 

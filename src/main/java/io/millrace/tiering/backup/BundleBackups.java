@@ -1,6 +1,6 @@
 package io.millrace.tiering.backup;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.BackupBundle;
 import io.millrace.store.BackupIndex;
 import io.millrace.store.BackupIndex.Bundle;
@@ -42,7 +42,7 @@ public final class BundleBackups {
     /** Sequence numbers skipped at a start, so that a late write of a killed process does not sort after the writes of its successor. */
     private static final long RESTART_GAP = 1_000_000;
 
-    private final BackupTools tools;
+    private final BackupContext tools;
 
     /** Keys of this broker's objects that are in the bucket or may be: a write that failed can still arrive. */
     private final Set<String> written = new LinkedHashSet<>();
@@ -59,7 +59,7 @@ public final class BundleBackups {
     private String publishedKey = "";
     private boolean publishedThisRound;
 
-    public BundleBackups(BackupTools tools) {
+    public BundleBackups(BackupContext tools) {
         this.tools = tools;
     }
 
@@ -67,9 +67,9 @@ public final class BundleBackups {
      * Backs up the new records of the logs. The result contains the logs that could not be read. Fails if the bucket is
      * unavailable.
      */
-    public Future<Map<TierKey, Exception>> round(List<? extends BackupSource> logs) {
+    public Future<Map<TieredPartitionId, Exception>> round(List<? extends BackupSource> logs) {
         long startMs = tools.clock().monotonicMs();
-        Map<TierKey, Exception> failures = new HashMap<>();
+        Map<TieredPartitionId, Exception> failures = new HashMap<>();
         publishedThisRound = false;
         return load().compose(done -> {
                     prepare(logs, startMs);
@@ -148,7 +148,7 @@ public final class BundleBackups {
         return ledger.nextOffset(source.key()) >= source.endOffset();
     }
 
-    private Future<Map<TierKey, Exception>> writeBundle(List<BackupSource> logs, long startMs) {
+    private Future<Map<TieredPartitionId, Exception>> writeBundle(List<BackupSource> logs, long startMs) {
         List<Pending> pending = logs.stream()
                 .map(source -> new Pending(source, ledger.nextOffset(source.key())))
                 .toList();
@@ -234,7 +234,7 @@ public final class BundleBackups {
     }
 
     /** The entries that a restore would find now. */
-    Map<TierKey, BackupIndex.Entry> publishedEntries() {
+    Map<TieredPartitionId, BackupIndex.Entry> publishedEntries() {
         return published.map(BackupIndex::entries).orElse(Map.of());
     }
 }

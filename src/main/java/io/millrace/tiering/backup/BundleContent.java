@@ -1,6 +1,6 @@
 package io.millrace.tiering.backup;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.store.BackupBundle;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param failures the logs that could not be read; they do not block the others
  */
 record BundleContent(
-        List<BackupBundle.Slice> slices, Map<BackupSource, Long> reached, Map<TierKey, Exception> failures) {
+        List<BackupBundle.Slice> slices, Map<BackupSource, Long> reached, Map<TieredPartitionId, Exception> failures) {
     /** A bundle is full at this size; its last batch may exceed it. */
     static final int FULL_BYTES = 4 << 20;
 

@@ -1,6 +1,6 @@
 package io.millrace.tiering.backup;
 
-import io.millrace.cluster.TierKey;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -31,8 +31,8 @@ public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition 
     }
 
     @Override
-    public TierKey key() {
-        return new TierKey(hosted.topicId(), hosted.topicPartition().partition());
+    public TieredPartitionId key() {
+        return new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.millrace.tiering.backup;
 
 import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.store.Manifest;
 import io.millrace.store.ObjectNames;
@@ -26,14 +26,14 @@ public final class TierCheck {
 
     private TierCheck() {}
 
-    /** As {@link #missing(StoreRequests, String, TierMark)} for all partitions of a topic, several at a time. */
+    /** As {@link #missing(StoreRequests, String, RemoteLogRange)} for all partitions of a topic, several at a time. */
     public static Future<List<String>> missing(
             StoreRequests store, ObjectNames names, ClusterImage image, TopicRegistration topic) {
         Map<Integer, List<String>> found = new TreeMap<>();
         Iterator<Integer> partitions =
                 IntStream.range(0, topic.partitions().size()).iterator();
         Supplier<Future<?>> checkNext = () -> {
-            TierKey key = new TierKey(topic.id(), partitions.next());
+            TieredPartitionId key = new TieredPartitionId(topic.id(), partitions.next());
             return image.tier(topic.id(), key.partition())
                     .map(mark -> missing(store, names.folder(key), mark))
                     .orElse(Future.succeededFuture(List.of()))
@@ -49,7 +49,7 @@ public final class TierCheck {
     }
 
     /** Returns a line for each unreadable offset range. Fails if the bucket is unavailable. */
-    public static Future<List<String>> missing(StoreRequests store, String folder, TierMark mark) {
+    public static Future<List<String>> missing(StoreRequests store, String folder, RemoteLogRange mark) {
         if (mark.isEmpty()) {
             return Future.succeededFuture(List.of());
         }
@@ -71,7 +71,8 @@ public final class TierCheck {
         });
     }
 
-    private static List<String> missing(Manifest manifest, TierMark mark, String folder, Map<String, Long> sizes) {
+    private static List<String> missing(
+            Manifest manifest, RemoteLogRange mark, String folder, Map<String, Long> sizes) {
         List<String> missing = new ArrayList<>();
         for (StoredSegment segment : manifest.segments()) {
             String key = folder + ObjectNames.segment(segment);
@@ -89,7 +90,7 @@ public final class TierCheck {
         return missing;
     }
 
-    private static Future<List<String>> all(TierMark mark, String reason) {
+    private static Future<List<String>> all(RemoteLogRange mark, String reason) {
         return Future.succeededFuture(List.of(line(mark.startOffset(), mark.endOffset(), reason)));
     }
 

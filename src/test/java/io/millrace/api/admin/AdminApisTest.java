@@ -11,7 +11,7 @@ import io.millrace.cluster.controller.CreateTopic;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.service.AccessService;
 import io.millrace.service.metadata.QuotaService;
 import io.millrace.service.metadata.UserService;
@@ -472,7 +472,7 @@ class AdminApisTest {
                 new LoggerLevels(loggers),
                 new UserService(metadata, metadata),
                 new QuotaService(metadata, metadata));
-        AccessApis.addTo(apis, new AccessService(metadata, metadata, AccessControl.OFF));
+        AccessApis.addTo(apis, new AccessService(metadata, metadata, AclAuthorizer.OFF));
         return apis.build()
                 .find(key)
                 .orElseThrow()

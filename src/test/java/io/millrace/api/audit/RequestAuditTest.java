@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.millrace.audit.AuditTrail;
+import io.millrace.audit.AuditLog;
 import io.millrace.config.BrokerConfig;
 import io.millrace.testkit.FakeMetadata;
 import io.millrace.testkit.FakeRequestContext;
@@ -41,8 +41,8 @@ class RequestAuditTest {
             ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS,
             ApiKeys.PUSH_TELEMETRY);
 
-    private final AuditTrail trail =
-            new AuditTrail(BrokerConfig.defaults().with("audit.to", "file").audit(), 1, "1", new ManualClock(1_000));
+    private final AuditLog trail =
+            new AuditLog(BrokerConfig.defaults().with("audit.to", "file").audit(), 1, "1", new ManualClock(1_000));
     private final RequestAudit audit = new RequestAudit(trail, new FakeMetadata(BrokerConfig.defaults()), true);
 
     private List<JsonNode> events() throws IOException {

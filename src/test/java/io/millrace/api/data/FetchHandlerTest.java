@@ -40,7 +40,7 @@ class FetchHandlerTest {
             new HeapBudget(256 << 20, Map.of(HeapUse.SESSIONS, 50_000L)).account(HeapUse.SESSIONS);
     private final FetchSessionCache sessions = new FetchSessionCache(MAX_SESSIONS, heap, clock, new Random(1));
     private final FakeMetadata metadata = new FakeMetadata(BrokerConfig.defaults());
-    private final FetchHandler handler = new FetchHandler(new AllowedFetch(services, metadata), sessions, 1 << 20);
+    private final FetchHandler handler = new FetchHandler(new AuthorizedFetch(services, metadata), sessions, 1 << 20);
 
     @AfterEach
     void everySliceIsClosedOnce() {

@@ -11,7 +11,7 @@ import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.CreateTopic;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.config.BrokerConfig;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.FakeMetadata;
@@ -40,7 +40,7 @@ class HintedProduceHandlerTest {
         TopicRegistration topic = before.topic("t").orElseThrow();
         metadata.apply(
                 new PartitionChanged(topic.id(), new PartitionRegistration(0, 2, 1, 1, List.of(1, 2), List.of(1, 2))));
-        services.refuseWith(Refusal.Reason.NOT_LEADER);
+        services.refuseWith(OperationError.Reason.NOT_LEADER);
 
         ProduceResponseData answer = produce(new Changing(before, metadata.image()));
 

@@ -2,7 +2,7 @@ package io.millrace.api.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.config.BrokerConfig;
 import io.millrace.service.data.TransactionScope;
 import io.millrace.testkit.FakeDataServices;
@@ -94,12 +94,12 @@ class ProduceHandlerTest {
 
     @Test
     void saysToOlderClientsWhatTheySendAgainFor() {
-        services.refuseWith(Refusal.Reason.CONCURRENT_TRANSACTIONS);
+        services.refuseWith(OperationError.Reason.CONCURRENT_TRANSACTIONS);
 
         assertThat(errorOf(11, SampleRequests.batch())).isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
         assertThat(errorOf(12, SampleRequests.batch())).isEqualTo(Errors.CONCURRENT_TRANSACTIONS);
 
-        services.refuseWith(Refusal.Reason.TRANSACTION_ABORTABLE);
+        services.refuseWith(OperationError.Reason.TRANSACTION_ABORTABLE);
 
         assertThat(errorOf(10, SampleRequests.batch())).isEqualTo(Errors.INVALID_TXN_STATE);
         assertThat(errorOf(11, SampleRequests.batch())).isEqualTo(Errors.TRANSACTION_ABORTABLE);
@@ -142,7 +142,7 @@ class ProduceHandlerTest {
     @Test
     void answersAndClosesTheConnectionWhereTheNodeIsCutOff() {
         FakeRequestContext context = new FakeRequestContext(9);
-        services.refuseWith(Refusal.Reason.SEPARATED);
+        services.refuseWith(OperationError.Reason.SEPARATED);
 
         var answer = handler.handle(context, SampleRequests.produce(9, "t", Uuid.ZERO_UUID, SampleRequests.batch()));
 

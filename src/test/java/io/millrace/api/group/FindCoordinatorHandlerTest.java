@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.config.BrokerConfig;
 import io.millrace.coordinator.runtime.ShardHash;
 import io.millrace.service.metadata.CoordinatorLookup;
@@ -27,7 +27,7 @@ class FindCoordinatorHandlerTest {
 
     private final BrokerConfig config = BrokerConfig.defaults();
     private final FakeMetadata metadata = new FakeMetadata(config);
-    private Optional<Refusal> separation = Optional.empty();
+    private Optional<OperationError> separation = Optional.empty();
     private int nodeCount = 1;
 
     @Test
@@ -112,7 +112,7 @@ class FindCoordinatorHandlerTest {
         FindCoordinatorRequestData orders =
                 new FindCoordinatorRequestData().setKeyType((byte) 1).setKey("orders");
         ask(3, orders);
-        separation = Optional.of(new Refusal(Refusal.Reason.SEPARATED, "this node sees 1 of 3 nodes"));
+        separation = Optional.of(new OperationError(OperationError.Reason.SEPARATED, "this node sees 1 of 3 nodes"));
         FakeRequestContext context = new FakeRequestContext(3);
         assertThat(ask(context, orders).nodeId()).as("the only replica").isEqualTo(1);
         assertThat(context.closeReason()).isEmpty();

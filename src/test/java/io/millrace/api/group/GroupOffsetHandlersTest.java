@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.controller.CreateTopic;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.BrokerConfig;
@@ -215,7 +215,7 @@ class GroupOffsetHandlersTest {
 
     @Test
     void deletesOffsetsOfKnownPartitionsOnly() {
-        Refusal subscribed = new Refusal(Reason.GROUP_SUBSCRIBED_TO_TOPIC, "in use");
+        OperationError subscribed = new OperationError(Reason.GROUP_SUBSCRIBED_TO_TOPIC, "in use");
         groups.answer(Outcome.done(new OffsetDelete.Reply(
                 List.of(new DeletedOffset(new TopicPartition("t", 0), Optional.of(subscribed))))));
 

@@ -2,9 +2,9 @@ package io.millrace.api.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.JoinGroup.JoinedMember;
 import io.millrace.coordinator.group.command.LeaveGroup;
@@ -132,7 +132,7 @@ class MembershipHandlersTest {
 
     @Test
     void answersEachMemberWhoLeaves() {
-        Refusal unknown = new Refusal(Reason.UNKNOWN_MEMBER_ID, "who?");
+        OperationError unknown = new OperationError(Reason.UNKNOWN_MEMBER_ID, "who?");
         groups.answer(Outcome.done(new LeaveGroup.Reply(List.of(
                 new LeftMember("m", Optional.empty(), Optional.empty()),
                 new LeftMember("", Optional.of("i"), Optional.of(unknown))))));
@@ -152,7 +152,7 @@ class MembershipHandlersTest {
 
     @Test
     void givesAnOldClientItsMembersErrorAsTheAnswers() {
-        Refusal unknown = new Refusal(Reason.UNKNOWN_MEMBER_ID, "who?");
+        OperationError unknown = new OperationError(Reason.UNKNOWN_MEMBER_ID, "who?");
         groups.answer(Outcome.done(
                 new LeaveGroup.Reply(List.of(new LeftMember("m", Optional.empty(), Optional.of(unknown))))));
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.api.TopicIds;
 import io.millrace.cluster.controller.CreateTopic;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.config.BrokerConfig;
@@ -129,7 +129,7 @@ class TxnOffsetCommitHandlerTest {
 
     @Test
     void passesOnWhatTheGroupSaysOfOnePartition() {
-        Refusal tooLarge = new Refusal(Reason.OFFSET_METADATA_TOO_LARGE, "too large");
+        OperationError tooLarge = new OperationError(Reason.OFFSET_METADATA_TOO_LARGE, "too large");
         groups.answer(Outcome.done(new OffsetCommit.Reply(List.of(new StoredPosition(FIRST, Optional.of(tooLarge))))));
 
         assertThat(commit(3, topic("t", 0))).containsExactly(Errors.OFFSET_METADATA_TOO_LARGE);

@@ -3,7 +3,7 @@ package io.millrace.api.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.api.ApiHandler;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.transaction.AddPartitions;
 import io.millrace.coordinator.transaction.ProducerIdentity;

@@ -38,7 +38,7 @@ class LeftBehindTest {
                 () -> both.west.http().get("/admin/alerts").body().contains("mirror_records_left_behind"));
     }
 
-    private static void writeBack(TwoClusters both, WayBack back, String value) throws Exception {
+    private static void writeBack(TwoClusters both, FailbackReplicator back, String value) throws Exception {
         send(both.west, 0, value);
         Await.until("it went back", () -> back.step() > 0);
     }
@@ -85,7 +85,7 @@ class LeftBehindTest {
             both.migrate("");
             both.cutOver();
             String finish = "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap();
-            try (WayBack back = new WayBack(
+            try (FailbackReplicator back = new FailbackReplicator(
                     Map.of("bootstrap.servers", both.west.bootstrap()),
                     Map.of("bootstrap.servers", both.east.bootstrap()))) {
                 back.begin(Set.of(TwoClusters.ORDERS));

@@ -74,7 +74,7 @@ class RollbackVerificationTest {
             both.east.http().produceNumbers("orders", 0, 10);
             both.migrate("");
             both.cutOver();
-            try (WayBack back = new WayBack(
+            try (FailbackReplicator back = new FailbackReplicator(
                     Map.of("bootstrap.servers", both.west.bootstrap()),
                     Map.of("bootstrap.servers", both.east.bootstrap()))) {
                 back.begin(Set.of(TwoClusters.ORDERS));

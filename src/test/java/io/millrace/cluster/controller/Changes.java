@@ -4,14 +4,14 @@ import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.BrokerRegistration.Endpoint;
 import io.millrace.cluster.ChangeKind;
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.KafkaRecord;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.NameFilter;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicId;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class Changes {
                     random.nextInt(2),
                     random.nextBoolean()
                             ? Optional.empty()
-                            : Optional.of(new TierMark(1, end, 7, end / 2, end, 1, 10 * end, 2)));
+                            : Optional.of(new RemoteLogRange(1, end, 7, end / 2, end, 1, 10 * end, 2)));
         }
         if (kind == -4) {
             return mirror();
@@ -61,7 +61,7 @@ public final class Changes {
         }
         if (kind == -2) {
             return new MetadataChange.KafkaTakenOver(
-                    new KafkaLegacy("state", List.of(new KafkaRecord("ConfigRecord", configs()))));
+                    new ImportedKafkaMetadata("state", List.of(new KafkaRecord("ConfigRecord", configs()))));
         }
         if (kind < 0) {
             return new MetadataChange.GroupConfigChanged("group-" + random.nextInt(3), configs());

@@ -9,9 +9,9 @@ import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.controller.BrokerStart.PreviousStop;
+import io.millrace.cluster.controller.RegisterBroker.PreviousStop;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
@@ -49,8 +49,8 @@ class ClusterDecisionsTest {
 
     @Test
     void aNodeWithDirectoriesOfAnotherClusterIsRefused() {
-        BrokerStart stranger =
-                new BrokerStart(9, new UUID(1, 1), "elsewhere", List.of(), Optional.empty(), PreviousStop.CLEAN);
+        RegisterBroker stranger =
+                new RegisterBroker(9, new UUID(1, 1), "elsewhere", List.of(), Optional.empty(), PreviousStop.CLEAN);
 
         Outcome<?> outcome = new BrokerDecisions(BrokerConfig.defaults())
                 .register(cluster.state, stranger)
@@ -265,7 +265,7 @@ class ClusterDecisionsTest {
         assertThat(first).isInstanceOf(Outcome.Done.class);
         assertThat(BrokerDecisions.lostBy(
                         restored,
-                        new BrokerStart(
+                        new RegisterBroker(
                                 1, BrokerRegistration.ALONE, "", List.of(), Optional.empty(), PreviousStop.NONE)))
                 .containsExactly("t-0");
         assertThat(reason(second)).isEqualTo(Reason.INVALID_REQUEST);

@@ -9,7 +9,7 @@ import io.millrace.cluster.MetadataChange.BrokerConfigChanged;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.controller.BrokerStart.PreviousStop;
+import io.millrace.cluster.controller.RegisterBroker.PreviousStop;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.config.BrokerConfig;
@@ -66,8 +66,8 @@ final class ClusterModel {
     Outcome<BrokerRegistration> start(int node, PreviousStop previousStop, Optional<String> rack) {
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());
         members.put(node, incarnation);
-        return commit(
-                brokers.register(state, new BrokerStart(node, incarnation, "cluster", List.of(), rack, previousStop)));
+        return commit(brokers.register(
+                state, new RegisterBroker(node, incarnation, "cluster", List.of(), rack, previousStop)));
     }
 
     void ready(int node) {

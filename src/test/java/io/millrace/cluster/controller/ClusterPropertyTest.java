@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.controller.BrokerStart.PreviousStop;
+import io.millrace.cluster.controller.RegisterBroker.PreviousStop;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -120,9 +120,9 @@ class MirrorDecisionsTest {
     void raisesTermsToThoseOfTheSourceAndNeverLowersThem() {
         ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
 
-        ClusterState raised = state.apply(MirrorDecisions.raiseTerms(state, List.of(new SeenTerm(ID, 0, 5)))
+        ClusterState raised = state.apply(MirrorDecisions.raiseTerms(state, List.of(new SourceLeaderEpoch(ID, 0, 5)))
                 .changes());
-        Decision<Integer> older = MirrorDecisions.raiseTerms(raised, List.of(new SeenTerm(ID, 0, 4)));
+        Decision<Integer> older = MirrorDecisions.raiseTerms(raised, List.of(new SourceLeaderEpoch(ID, 0, 4)));
 
         assertThat(topic(raised).partitions().get(0).leaderEpoch()).isEqualTo(5);
         assertThat(older.reply()).isZero();

@@ -8,8 +8,8 @@ import io.millrace.cluster.InternalTopics;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.NameFilter;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -111,9 +111,9 @@ class PartitionAdmissionTest {
 
     private static void assertRejected(Outcome<?> outcome) {
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-        Refusal refusal = ((Outcome.Refused<?>) outcome).refusal();
-        assertThat(refusal.reason()).isEqualTo(Refusal.Reason.POLICY_VIOLATION);
-        assertThat(refusal.message()).contains("heap.partitions.max.bytes");
+        OperationError operationError = ((Outcome.Refused<?>) outcome).refusal();
+        assertThat(operationError.reason()).isEqualTo(OperationError.Reason.POLICY_VIOLATION);
+        assertThat(operationError.message()).contains("heap.partitions.max.bytes");
     }
 
     private ClusterState create(ClusterState state, CreateTopic topic) {

@@ -7,8 +7,8 @@ import io.millrace.cluster.MetadataChange.PartitionChanged;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.MetadataChange.TopicDeleted;
 import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TierKey;
-import io.millrace.cluster.TierMark;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicId;
 import java.util.List;
@@ -51,18 +51,18 @@ class TierDecisionsTest {
                         .changes())
                 .apply(List.of(new TopicDeleted(TOPIC, List.of(1, 2))));
 
-        ClusterState swept = deleted.apply(
-                TierDecisions.forget(deleted, List.of(new TierKey(TOPIC, 0))).changes());
+        ClusterState swept = deleted.apply(TierDecisions.forget(deleted, List.of(new TieredPartitionId(TOPIC, 0)))
+                .changes());
 
         assertThat(deleted.image().tier(TOPIC, 0)).isPresent();
         assertThat(swept.image().tiers()).isEmpty();
     }
 
-    private static TierProposal proposal(int epoch, Optional<TierMark> before, TierMark after) {
+    private static TierProposal proposal(int epoch, Optional<RemoteLogRange> before, RemoteLogRange after) {
         return new TierProposal(TOPIC, 0, 1, epoch, before, after);
     }
 
-    private static TierMark mark(long end) {
-        return new TierMark(5, end, 1, 0, end, 5, 100, 1);
+    private static RemoteLogRange mark(long end) {
+        return new RemoteLogRange(5, end, 1, 0, end, 5, 100, 1);
     }
 }

@@ -35,7 +35,7 @@ class AddressRenewalTest {
 
     private void assertRenewed(Consumer<AddressRenewal> occasion) throws Exception {
         HazelcastNode node = node();
-        KnownNodes known = (KnownNodes) node.clusterManager();
+        CachingClusterManager known = (CachingClusterManager) node.clusterManager();
         Vertx vertx = Vertx.builder()
                 .with(new VertxOptions())
                 .withClusterManager(node.clusterManager())

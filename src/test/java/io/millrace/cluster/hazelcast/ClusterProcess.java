@@ -4,7 +4,7 @@ import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.CommitOutcome.Committed;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
-import io.millrace.cluster.journal.MetadataJournal;
+import io.millrace.cluster.journal.FileMetadataLog;
 import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.vertx.core.Vertx;
@@ -31,16 +31,16 @@ final class ClusterProcess {
 
     /** Starts it and returns once it knows the metadata. */
     static ClusterProcess start(int nodeId, List<Integer> ports, Path directory) throws IOException {
-        MetadataJournal journal = MetadataJournal.open(directory);
-        return start(nodeId, ports, journal, RegisterNeed.of(journal.tail()));
+        FileMetadataLog journal = FileMetadataLog.open(directory);
+        return start(nodeId, ports, journal, RegisterMode.of(journal.tail()));
     }
 
     /** As one of a cluster that began with a register. */
     static ClusterProcess startWithRegister(int nodeId, List<Integer> ports, Path directory) throws IOException {
-        return start(nodeId, ports, MetadataJournal.open(directory), RegisterNeed.ALWAYS);
+        return start(nodeId, ports, FileMetadataLog.open(directory), RegisterMode.ALWAYS);
     }
 
-    private static ClusterProcess start(int nodeId, List<Integer> ports, MetadataJournal journal, RegisterNeed register)
+    private static ClusterProcess start(int nodeId, List<Integer> ports, FileMetadataLog journal, RegisterMode register)
             throws IOException {
         ClusterSettings settings = new ClusterSettings(
                 nodeId,

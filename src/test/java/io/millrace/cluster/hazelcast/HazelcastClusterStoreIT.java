@@ -6,7 +6,7 @@ import io.millrace.cluster.BrokerRegistration;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
 import io.millrace.cluster.MetadataChange.ClusterNamed;
 import io.millrace.cluster.MetadataChange.ProducerIdsClaimed;
-import io.millrace.cluster.journal.JournalClusterStore;
+import io.millrace.cluster.journal.StandaloneClusterStore;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import java.io.IOException;
@@ -101,7 +101,7 @@ class HazelcastClusterStoreIT {
 
     @Test
     void aStandaloneNodeGetsCompanyThatGoesOnWithoutIt() throws Exception {
-        try (JournalClusterStore alone = JournalClusterStore.open(dir.resolve("node-1"), 1)) {
+        try (StandaloneClusterStore alone = StandaloneClusterStore.open(dir.resolve("node-1"), 1)) {
             alone.commit(List.of(new ClusterNamed("first"), new ProducerIdsClaimed(++claimed)), 0);
             alone.commit(List.of(new BrokerRegistered(new BrokerRegistration(1, List.of(), Optional.empty()))), 1);
         }

@@ -90,15 +90,15 @@ class HazelcastNodeTest {
 
     @Test
     void nodesWhoseListsDoNotNameEachOtherMeetWhereTheyWereBefore(@TempDir Path directory) throws IOException {
-        MetNodes.in(directory).note(Map.of(1, "127.0.0.1:" + ports.get(0), 7, "127.0.0.1:1"), Set.of(1, 2));
-        MetNodes known = MetNodes.in(directory);
+        KnownPeersFile.in(directory).note(Map.of(1, "127.0.0.1:" + ports.get(0), 7, "127.0.0.1:1"), Set.of(1, 2));
+        KnownPeersFile known = KnownPeersFile.in(directory);
 
         HazelcastNode first = start(alone(1, Optional.empty()));
         HazelcastNode second = start(alone(2, Optional.of(known)));
 
         Await.until("one sees the other", () -> first.membership().members().size() == 2);
         known.note(second.membership().places(), Set.of(1, 2, 3));
-        assertThat(MetNodes.in(directory).addresses()).containsExactly("127.0.0.1:" + ports.get(0));
+        assertThat(KnownPeersFile.in(directory).addresses()).containsExactly("127.0.0.1:" + ports.get(0));
     }
 
     @Test
@@ -118,7 +118,7 @@ class HazelcastNodeTest {
         assertThat(younger.namedOutside()).isEmpty();
     }
 
-    private ClusterSettings alone(int nodeId, Optional<MetNodes> met) {
+    private ClusterSettings alone(int nodeId, Optional<KnownPeersFile> met) {
         int port = ports.get(nodeId - 1);
         return new ClusterSettings(
                 nodeId,
@@ -129,7 +129,7 @@ class HazelcastNodeTest {
                 List.of("127.0.0.1:" + port),
                 Optional.empty(),
                 Optional.empty(),
-                RegisterNeed.NEVER,
+                RegisterMode.NEVER,
                 met);
     }
 
@@ -184,12 +184,12 @@ class HazelcastNodeTest {
     @Test
     void aTakeoverOfPartitionsIsSeenAsLongAsItIsUnderWay() throws IOException {
         HazelcastNode node = start(1, 0, new UUID(1, 1));
-        assertThat(PromotionWatch.isTakingOver(node.instance())).isFalse();
-        assertThat(PromotionWatch.isTakingOver(node.instance())).isFalse();
+        assertThat(StuckPromotionDetector.isTakingOver(node.instance())).isFalse();
+        assertThat(StuckPromotionDetector.isTakingOver(node.instance())).isFalse();
 
         StuckMigration.beginTakeover(node.instance());
 
-        assertThat(PromotionWatch.isTakingOver(node.instance())).isTrue();
+        assertThat(StuckPromotionDetector.isTakingOver(node.instance())).isTrue();
     }
 
     @Test

@@ -3,13 +3,13 @@ package io.millrace.cluster.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.KafkaRecord;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.AccessRuled;
 import io.millrace.cluster.MetadataChange.KafkaTakenOver;
-import io.millrace.cluster.controller.AccessDecisions;
-import io.millrace.security.access.AccessRule;
+import io.millrace.cluster.controller.AclDecisions;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
@@ -25,20 +25,20 @@ import org.junit.jupiter.api.Test;
 
 /** Access rules over a restart, and over a takeover from a Kafka. */
 class AccessJournalTest {
-    private static final AccessRule ANN = rule("orders", true, "User:ann", Operation.READ);
-    private static final AccessRule BOB = rule("orders", true, "User:bob", Operation.ALL);
-    private static final AccessRule EVE = rule("*", false, "User:eve", Operation.WRITE);
+    private static final AclEntry ANN = rule("orders", true, "User:ann", Operation.READ);
+    private static final AclEntry BOB = rule("orders", true, "User:bob", Operation.ALL);
+    private static final AclEntry EVE = rule("*", false, "User:eve", Operation.WRITE);
 
-    private static AccessRule rule(String topic, boolean prefixed, String principal, Operation operation) {
-        return new AccessRule(
+    private static AclEntry rule(String topic, boolean prefixed, String principal, Operation operation) {
+        return new AclEntry(
                 new ResourcePattern(ResourceKind.TOPIC, topic, prefixed), principal, "10.0.0.0/8", operation, true);
     }
 
     @Test
     void rulesComeBackFromTheJournal() throws IOException {
-        var added = AccessDecisions.add(ClusterState.empty(1), List.of(ANN, BOB, EVE, ANN));
+        var added = AclDecisions.add(ClusterState.empty(1), List.of(ANN, BOB, EVE, ANN));
         ClusterState state = ClusterState.empty(1).apply(added.changes());
-        var removed = AccessDecisions.remove(state, List.of(BOB::equals, EVE::equals, rule -> false));
+        var removed = AclDecisions.remove(state, List.of(BOB::equals, EVE::equals, rule -> false));
         ClusterState left = state.apply(removed.changes());
 
         assertThat(added.reply()).isEqualTo(3);
@@ -50,18 +50,18 @@ class AccessJournalTest {
     @Test
     void journalsWithoutRulesHaveNoKindThatOlderVersionsDoNotKnow() {
         ClusterState taken = ClusterState.empty(1)
-                .apply(List.of(new KafkaTakenOver(new KafkaLegacy("source", List.of(record("orders"))))));
+                .apply(List.of(new KafkaTakenOver(new ImportedKafkaMetadata("source", List.of(record("orders"))))));
 
         assertThat(taken.toChanges()).noneMatch(AccessRuled.class::isInstance);
     }
 
     @Test
     void rulesOfAKafkaHoldUntilTheyAreRemoved() throws IOException {
-        KafkaLegacy legacy = new KafkaLegacy("source", List.of(record("orders"), record("gone")));
+        ImportedKafkaMetadata legacy = new ImportedKafkaMetadata("source", List.of(record("orders"), record("gone")));
         ClusterState taken = ClusterState.empty(1).apply(List.of(new KafkaTakenOver(legacy)));
-        ClusterState left = taken.apply(AccessDecisions.remove(
-                        taken, List.of(rule -> rule.pattern().name().equals("gone")))
-                .changes());
+        ClusterState left = taken.apply(
+                AclDecisions.remove(taken, List.of(rule -> rule.pattern().name().equals("gone")))
+                        .changes());
 
         assertThat(rules(taken)).hasSize(2).contains(ANN);
         assertThat(rules(reopened(left))).containsExactly(ANN);
@@ -80,7 +80,7 @@ class AccessJournalTest {
                         "PermissionType", "3"));
     }
 
-    private static List<AccessRule> rules(ClusterState state) {
+    private static List<AclEntry> rules(ClusterState state) {
         return state.image().security().rules().all();
     }
 

@@ -9,9 +9,9 @@ import io.millrace.cluster.MetadataChange.LevelRaised;
 import io.millrace.cluster.MetadataChange.ProducerIdsClaimed;
 import io.millrace.cluster.controller.Changes;
 import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.JournalState;
+import io.millrace.cluster.quorum.EntryId;
 import io.millrace.cluster.quorum.Message;
-import io.millrace.cluster.quorum.Stamp;
+import io.millrace.cluster.quorum.MetadataLogState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,24 +39,24 @@ class ClusterJournalTest {
         long seed = repetition.getCurrentRepetition();
         Random random = new Random(seed);
         Changes changes = new Changes(random);
-        MetadataJournal journal = MetadataJournal.open(dir, JournalState.BLANK.state(), 1_000);
+        FileMetadataLog journal = FileMetadataLog.open(dir, MetadataLogState.BLANK.state(), 1_000);
         int compactions = 0;
         long lastSize = 0;
 
         for (int step = 0; step < 200; step++) {
-            JournalState before = journal.tail();
+            MetadataLogState before = journal.tail();
             switch (random.nextInt(10)) {
                 case 0 -> journal.promise(journal.promisedTerm() + 1);
                 case 1 -> journal.install(before.with(entry(before, List.of(), 1)));
                 default -> journal.append(entry(before, changes.nextCommit(before.state()), random.nextInt(2)));
             }
-            compactions += Files.size(dir.resolve(MetadataJournal.FILE_NAME)) < lastSize ? 1 : 0;
-            lastSize = Files.size(dir.resolve(MetadataJournal.FILE_NAME));
+            compactions += Files.size(dir.resolve(FileMetadataLog.FILE_NAME)) < lastSize ? 1 : 0;
+            lastSize = Files.size(dir.resolve(FileMetadataLog.FILE_NAME));
             if (random.nextInt(10) == 0) {
-                JournalState live = journal.tail();
+                MetadataLogState live = journal.tail();
                 long promised = journal.promisedTerm();
                 journal.close();
-                journal = MetadataJournal.open(dir, JournalState.BLANK.state(), 1_000);
+                journal = FileMetadataLog.open(dir, MetadataLogState.BLANK.state(), 1_000);
                 assertThat(journal.tail()).as("seed %d step %d", seed, step).isEqualTo(live);
                 assertThat(journal.promisedTerm()).isEqualTo(promised);
             }
@@ -68,34 +68,34 @@ class ClusterJournalTest {
 
     @Test
     void aStandaloneJournalIsThatOfAClustersFirstNodeAndNotOneOfAStandaloneNodeAnyMore() throws IOException {
-        try (JournalClusterStore standalone = JournalClusterStore.open(dir, 1)) {
+        try (StandaloneClusterStore standalone = StandaloneClusterStore.open(dir, 1)) {
             standalone.commit(claim(5), 0);
         }
 
-        try (MetadataJournal first = MetadataJournal.open(dir)) {
+        try (FileMetadataLog first = FileMetadataLog.open(dir)) {
             assertThat(first.tail().isBlank()).isFalse();
             assertThat(first.tail().state().nextProducerId()).isEqualTo(5);
             first.append(entry(first.tail(), claim(6), 1));
         }
 
-        assertThatThrownBy(() -> JournalClusterStore.open(dir, 1)).hasMessageContaining("with --cluster");
+        assertThatThrownBy(() -> StandaloneClusterStore.open(dir, 1)).hasMessageContaining("with --cluster");
     }
 
     @Test
     void aSecondProcessIsKeptAway() throws IOException {
-        try (MetadataJournal first = MetadataJournal.open(dir)) {
-            assertThatThrownBy(() -> MetadataJournal.open(dir)).hasMessageContaining("in use by another process");
+        try (FileMetadataLog first = FileMetadataLog.open(dir)) {
+            assertThatThrownBy(() -> FileMetadataLog.open(dir)).hasMessageContaining("in use by another process");
             first.promise(1);
         }
     }
 
     @Test
     void aVersionThatTheClusterHasLeftBehindIsTold() throws IOException {
-        try (MetadataJournal journal = MetadataJournal.open(dir)) {
+        try (FileMetadataLog journal = FileMetadataLog.open(dir)) {
             journal.append(entry(journal.tail(), List.of(new LevelRaised(ChangeKind.HIGHEST + 1)), 1));
         }
 
-        assertThatThrownBy(() -> MetadataJournal.open(dir))
+        assertThatThrownBy(() -> FileMetadataLog.open(dir))
                 .hasMessageContaining("is at feature level " + (ChangeKind.HIGHEST + 1))
                 .hasMessageContaining("run that version instead");
     }
@@ -104,7 +104,7 @@ class ClusterJournalTest {
     void messagesAndRegisterValuesComeBackAsTheyWere(RepetitionInfo repetition) throws IOException {
         Random random = new Random(repetition.getCurrentRepetition());
         Changes changes = new Changes(random);
-        JournalState journal = JournalState.BLANK;
+        MetadataLogState journal = MetadataLogState.BLANK;
         for (int commit = 0; commit < 30; commit++) {
             journal = journal.with(entry(journal, changes.nextCommit(journal.state()), 1));
         }
@@ -136,11 +136,11 @@ class ClusterJournalTest {
         assertThat(QuorumCodec.decodeEntry(QuorumCodec.encode(last))).isEqualTo(last);
     }
 
-    private static Entry entry(JournalState behind, List<MetadataChange> changes, int raise) {
-        Stamp base = behind.last();
+    private static Entry entry(MetadataLogState behind, List<MetadataChange> changes, int raise) {
+        EntryId base = behind.last();
         long term = base.term() + raise;
-        Stamp stamp = new Stamp(Math.max(1, term), base.version() + 1, 2, base.version());
-        return new Entry(stamp, base, base.equals(Stamp.NONE) ? VOTERS : behind.voters(), changes);
+        EntryId entryId = new EntryId(Math.max(1, term), base.version() + 1, 2, base.version());
+        return new Entry(entryId, base, base.equals(EntryId.NONE) ? VOTERS : behind.voters(), changes);
     }
 
     private static List<MetadataChange> claim(long next) {

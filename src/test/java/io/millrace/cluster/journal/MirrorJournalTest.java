@@ -12,7 +12,7 @@ import io.millrace.cluster.MirrorOptions;
 import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.NameFilter;
 import io.millrace.common.TopicId;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
@@ -60,7 +60,7 @@ class MirrorJournalTest {
                                 true,
                                 1_000,
                                 true,
-                                Set.of(new AccessRule(
+                                Set.of(new AclEntry(
                                         new ResourcePattern(ResourceKind.TOPIC, "pay", true),
                                         "User:ann",
                                         "*",

@@ -3,7 +3,7 @@ package io.millrace.cluster.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.KafkaRecord;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.KafkaTakenOver;
@@ -11,8 +11,8 @@ import io.millrace.cluster.MetadataChange.QuotaChanged;
 import io.millrace.cluster.controller.QuotaDecisions;
 import io.millrace.quota.QuotaChange;
 import io.millrace.quota.QuotaEntity;
+import io.millrace.quota.QuotaEntityType;
 import io.millrace.quota.QuotaKind;
-import io.millrace.quota.QuotaSubject;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class QuotaJournalTest {
-    private static final QuotaEntity ANN = new QuotaEntity(Map.of(QuotaSubject.USER, Optional.of("ann")));
+    private static final QuotaEntity ANN = new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.of("ann")));
 
     private static QuotaChange set(Optional<Double> rate, QuotaChange.Name... names) {
         return new QuotaChange(List.of(names), List.of(new QuotaChange.Wish("producer_byte_rate", rate)));
@@ -65,7 +65,7 @@ class QuotaJournalTest {
         assertThat(read.image().security().quotas().limits())
                 .isEqualTo(Map.of(
                         new QuotaEntity(Map.of(
-                                QuotaSubject.USER, Optional.of("ann"), QuotaSubject.CLIENT_ID, Optional.empty())),
+                                QuotaEntityType.USER, Optional.of("ann"), QuotaEntityType.CLIENT_ID, Optional.empty())),
                         Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0)));
     }
 
@@ -84,8 +84,8 @@ class QuotaJournalTest {
                         "Key", "producer_byte_rate",
                         "Remove", "false",
                         "Value", "1000000.0"));
-        ClusterState taken =
-                ClusterState.empty(1).apply(List.of(new KafkaTakenOver(new KafkaLegacy("source", List.of(record)))));
+        ClusterState taken = ClusterState.empty(1)
+                .apply(List.of(new KafkaTakenOver(new ImportedKafkaMetadata("source", List.of(record)))));
         assertThat(taken.image().security().quotas().limits())
                 .isEqualTo(Map.of(ANN, Map.of(QuotaKind.PRODUCED_BYTES, 1_000_000.0)));
 

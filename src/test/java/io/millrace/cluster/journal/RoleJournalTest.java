@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.RoleChanged;
-import io.millrace.cluster.controller.AccessDecisions;
+import io.millrace.cluster.controller.AclDecisions;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.RoleDecisions;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
@@ -25,7 +25,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RoleJournalTest {
-    private static final AccessRule ANALYSTS_READ = new AccessRule(
+    private static final AclEntry ANALYSTS_READ = new AclEntry(
             new ResourcePattern(ResourceKind.TOPIC, "orders", false), "Role:analyst", "*", Operation.READ, true);
 
     private static List<MetadataChange> copy(List<MetadataChange> changes) throws IOException {
@@ -38,12 +38,12 @@ class RoleJournalTest {
         return read;
     }
 
-    private static ClusterState state(List<AccessRule> rules) {
+    private static ClusterState state(List<AclEntry> rules) {
         ClusterState empty = ClusterState.empty(1);
-        return empty.apply(AccessDecisions.add(empty, rules).changes());
+        return empty.apply(AclDecisions.add(empty, rules).changes());
     }
 
-    private static AccessRule has(String role, String member) {
+    private static AclEntry has(String role, String member) {
         return new RoleMember(role, member).asRule();
     }
 
@@ -79,18 +79,18 @@ class RoleJournalTest {
 
         assertThat(again.changes()).isEmpty();
         assertThat(again.reply()).containsExactly("User:ann");
-        assertThat(AccessDecisions.add(state, List.of(has("analyst", "User:ann"))))
+        assertThat(AclDecisions.add(state, List.of(has("analyst", "User:ann"))))
                 .isEqualTo(new Decision<>(List.of(), 0));
     }
 
     @Test
     void aFilterForSomebodyTakesRolesAwayWithTheRules() {
-        AccessRule annWrites = new AccessRule(ANALYSTS_READ.pattern(), "User:ann", "*", Operation.WRITE, true);
+        AclEntry annWrites = new AclEntry(ANALYSTS_READ.pattern(), "User:ann", "*", Operation.WRITE, true);
         ClusterState state =
                 state(List.of(ANALYSTS_READ, annWrites, has("analyst", "User:ann"), has("analyst", "User:bob")));
 
-        Decision<List<List<AccessRule>>> removal =
-                AccessDecisions.remove(state, List.of(rule -> rule.principal().equals("User:ann")));
+        Decision<List<List<AclEntry>>> removal =
+                AclDecisions.remove(state, List.of(rule -> rule.principal().equals("User:ann")));
 
         assertThat(removal.reply().get(0)).containsExactlyInAnyOrder(annWrites, has("analyst", "User:ann"));
         ClusterState after = state.apply(removal.changes());

@@ -3,7 +3,7 @@ package io.millrace.cluster.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.KafkaRecord;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.KafkaTakenOver;
@@ -11,8 +11,8 @@ import io.millrace.cluster.MetadataChange.TokenChanged;
 import io.millrace.cluster.controller.TokenDecisions;
 import io.millrace.cluster.controller.UserChange;
 import io.millrace.cluster.controller.UserDecisions;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.Secret;
 import io.millrace.security.delegation.DelegationToken;
 import io.millrace.security.login.ScramCredential;
@@ -118,7 +118,8 @@ class TokenJournalTest {
                         "IssueTimestamp", "1000",
                         "MaxTimestamp", "9000",
                         "ExpirationTimestamp", "5000"));
-        ClusterState taken = empty.apply(List.of(new KafkaTakenOver(new KafkaLegacy("source", List.of(record)))));
+        ClusterState taken =
+                empty.apply(List.of(new KafkaTakenOver(new ImportedKafkaMetadata("source", List.of(record)))));
         assertThat(tokens(taken)).isEqualTo(Map.of("t1", TOKEN));
 
         ClusterState state =

@@ -3,7 +3,7 @@ package io.millrace.cluster.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.KafkaLegacy;
+import io.millrace.cluster.ImportedKafkaMetadata;
 import io.millrace.cluster.KafkaRecord;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.KafkaTakenOver;
@@ -81,7 +81,7 @@ class UsersJournalTest {
     void onlyTheirOwnerReadsJournals(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("journal"), "");
 
-        OwnerOnly.restrict(file);
+        OwnerOnlyPermissions.restrict(file);
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -95,7 +95,7 @@ class UsersJournalTest {
 
     @Test
     void usersOfAKafkaLogInUntilTheyAreDeleted() throws IOException {
-        KafkaLegacy legacy = new KafkaLegacy("source", List.of(record("old"), record("gone")));
+        ImportedKafkaMetadata legacy = new ImportedKafkaMetadata("source", List.of(record("old"), record("gone")));
         ClusterState taken = ClusterState.empty(1).apply(List.of(new KafkaTakenOver(legacy)));
         assertThat(users(taken).credential("old", ScramMechanism.SHA_256)).contains(CREDENTIAL);
 

@@ -40,7 +40,7 @@ final class QuorumJudgement {
         }
         world.letNobodyPropose();
         time.run(8_000);
-        Set<Stamp> ends = new HashSet<>();
+        Set<EntryId> ends = new HashSet<>();
         world.lives.values().forEach(life -> ends.add(life.node.effective()));
         check(ends.size() == 1, "they do not agree");
         world.history.judgeAnswers();
@@ -55,7 +55,7 @@ final class QuorumJudgement {
         Set<Integer> some = new TreeSet<>();
         for (int node : written) {
             some.add(node);
-            JournalState longest = some.stream()
+            MetadataLogState longest = some.stream()
                     .map(one -> world.journal(one).tail())
                     .reduce((one, other) -> other.last().isAfter(one.last()) ? other : one)
                     .orElseThrow();
@@ -91,7 +91,7 @@ final class QuorumJudgement {
         }
         world.look();
         time.run(3_000);
-        Stamp last = world.history.last();
+        EntryId last = world.history.last();
         world.letPropose(Optional.of(other));
         time.run(3_000);
         check(!last.isAfter(lifeOf(other).node.effective()), "no news reach node " + other);

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 final class SimulatedHistory {
     static final String TOKEN = "token";
 
-    private final Map<Stamp, Entry> entries = new HashMap<>();
-    private final TreeMap<Long, Stamp> effective = new TreeMap<>(Map.of(0L, Stamp.NONE));
+    private final Map<EntryId, Entry> entries = new HashMap<>();
+    private final TreeMap<Long, EntryId> effective = new TreeMap<>(Map.of(0L, EntryId.NONE));
     private final Set<String> answered = new HashSet<>();
     private final Set<String> refused = new HashSet<>();
     private int terms;
@@ -25,20 +25,20 @@ final class SimulatedHistory {
     }
 
     /** A commit is effective on a node, and with it all before it. */
-    void effective(int node, Stamp last) {
-        TreeMap<Long, Stamp> path = new TreeMap<>();
-        Stamp stamp = last;
-        while (!effective.containsKey(stamp.version())) {
-            path.put(stamp.version(), stamp);
-            Entry entry = entries.get(stamp);
+    void effective(int node, EntryId last) {
+        TreeMap<Long, EntryId> path = new TreeMap<>();
+        EntryId entryId = last;
+        while (!effective.containsKey(entryId.version())) {
+            path.put(entryId.version(), entryId);
+            Entry entry = entries.get(entryId);
             if (entry == null) {
-                throw new AssertionError("nobody made " + stamp + ", which is effective on node " + node);
+                throw new AssertionError("nobody made " + entryId + ", which is effective on node " + node);
             }
-            stamp = entry.base();
+            entryId = entry.base();
         }
-        if (!stamp.equals(effective.get(stamp.version()))) {
+        if (!entryId.equals(effective.get(entryId.version()))) {
             throw new AssertionError("%s on node %d comes behind %s, and not behind %s"
-                    .formatted(last, node, stamp, effective.get(stamp.version())));
+                    .formatted(last, node, entryId, effective.get(entryId.version())));
         }
         path.values().forEach(one -> {
             effective.put(one.version(), one);
@@ -46,8 +46,8 @@ final class SimulatedHistory {
         });
     }
 
-    private Entry entry(Stamp stamp) {
-        return Objects.requireNonNull(entries.get(stamp));
+    private Entry entry(EntryId entryId) {
+        return Objects.requireNonNull(entries.get(entryId));
     }
 
     void answer(String token, boolean committed) {
@@ -64,7 +64,7 @@ final class SimulatedHistory {
         return terms;
     }
 
-    Stamp last() {
+    EntryId last() {
         return effective.lastEntry().getValue();
     }
 
@@ -75,9 +75,10 @@ final class SimulatedHistory {
     }
 
     /** Whether a node committed something behind another commit. */
-    boolean hasOf(int writer, Stamp behind) {
+    boolean hasOf(int writer, EntryId behind) {
         return effective.tailMap(behind.version(), false).values().stream()
-                .anyMatch(stamp -> stamp.writer() == writer && !entry(stamp).startsTerm());
+                .anyMatch(
+                        entryId -> entryId.writer() == writer && !entry(entryId).startsTerm());
     }
 
     /** What was answered is there, and what was refused is not. */
@@ -85,7 +86,7 @@ final class SimulatedHistory {
         Set<String> tokens = new HashSet<>();
         effective.values().stream()
                 .filter(entries::containsKey)
-                .flatMap(stamp -> entry(stamp).changes().stream())
+                .flatMap(entryId -> entry(entryId).changes().stream())
                 .filter(change -> change instanceof BrokerConfigChanged)
                 .map(change -> (BrokerConfigChanged) change)
                 .filter(change -> change.nodeId() == ClusterImage.CLUSTER_DEFAULT)

@@ -5,11 +5,11 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** A journal that survives crashes, and whose writes now and then break off, done or not. Confined to one simulation. */
-final class SimulatedJournal implements Journal {
+final class SimulatedJournal implements MetadataLog {
     private final Random random;
     private final Consumer<Entry> onEntry;
     private double breakOff;
-    private JournalState tail = JournalState.BLANK;
+    private MetadataLogState tail = MetadataLogState.BLANK;
     private long promisedTerm;
 
     /** @param onEntry told of every commit that is to be written */
@@ -29,7 +29,7 @@ final class SimulatedJournal implements Journal {
     }
 
     @Override
-    public JournalState tail() {
+    public MetadataLogState tail() {
         return tail;
     }
 
@@ -46,12 +46,12 @@ final class SimulatedJournal implements Journal {
     @Override
     public void append(Entry entry) throws IOException {
         onEntry.accept(entry);
-        JournalState next = tail.with(entry);
+        MetadataLogState next = tail.with(entry);
         write(() -> tail = next, breakOff);
     }
 
     @Override
-    public void install(JournalState history) throws IOException {
+    public void install(MetadataLogState history) throws IOException {
         write(() -> tail = history, breakOff);
     }
 

@@ -13,9 +13,9 @@ import io.millrace.cluster.quorum.Message.Append;
 import io.millrace.cluster.quorum.Message.History;
 import io.millrace.cluster.quorum.Message.Propose;
 import io.millrace.cluster.quorum.Proposal.Decided;
-import io.millrace.cluster.register.HeadAnswer;
 import io.millrace.cluster.register.HeadPort;
-import io.millrace.cluster.register.RegisterWay;
+import io.millrace.cluster.register.HeadRegisterResult;
+import io.millrace.cluster.register.RegisterOrdering;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,7 +42,7 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
     private final double speed;
     private final long offsetMs;
     private final Set<Integer> older = new HashSet<>();
-    private Optional<RegisterWay> register = Optional.empty();
+    private Optional<RegisterOrdering> register = Optional.empty();
     private Optional<ClusterState> latest = Optional.empty();
 
     /** The token of the proposal whose answer is waited for; empty where none is. */
@@ -62,14 +62,14 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
         this.speed = 0.7 + 0.7 * world.time.random.nextDouble();
         this.offsetMs = world.time.random.nextInt(1_000_000);
         SimulatedJournal journal = world.journal(id);
-        Optional<EarlierWay.Maker> earlier =
+        Optional<LegacyCpOrdering.Maker> earlier =
                 world.hasRegister && !journal.isOfElections() ? Optional.of(this::registerWay) : Optional.empty();
         this.node = new QuorumNode(id, world::missingFounders, journal, this, world.time.random, earlier);
         world.time.after(world.time.random.nextInt(100), this::tick);
     }
 
-    private RegisterWay registerWay(JournalKeeper keeper, Peers peers) {
-        RegisterWay way = new RegisterWay(
+    private RegisterOrdering registerWay(QuorumLog keeper, Peers peers) {
+        RegisterOrdering way = new RegisterOrdering(
                 id,
                 world::missingFounders,
                 keeper,
@@ -184,12 +184,12 @@ final class SimulatedLife implements QuorumNode.Outside, HeadPort {
     }
 
     @Override
-    public void swap(Optional<Stamp> expected, Entry update) {
+    public void swap(Optional<EntryId> expected, Entry update) {
         world.history.propose(update);
         world.register.swap(expected, update, this::onHead);
     }
 
-    private void onHead(HeadAnswer answer) {
+    private void onHead(HeadRegisterResult answer) {
         act(() -> {
             register.orElseThrow().onHead(answer);
             node.proceed();

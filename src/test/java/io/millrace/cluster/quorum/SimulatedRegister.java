@@ -1,6 +1,6 @@
 package io.millrace.cluster.quorum;
 
-import io.millrace.cluster.register.HeadAnswer;
+import io.millrace.cluster.register.HeadRegisterResult;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -29,32 +29,32 @@ final class SimulatedRegister {
         lineage++;
     }
 
-    void read(Consumer<HeadAnswer> reader) {
+    void read(Consumer<HeadRegisterResult> reader) {
         boolean fails = !reachable || time.happens(unknown);
-        HeadAnswer answer = fails
-                ? new HeadAnswer.Unknown("the register does not answer")
-                : head.<HeadAnswer>map(HeadAnswer.Holds::new).orElseGet(HeadAnswer.Empty::new);
+        HeadRegisterResult answer = fails
+                ? new HeadRegisterResult.Unknown("the register does not answer")
+                : head.<HeadRegisterResult>map(HeadRegisterResult.Holds::new).orElseGet(HeadRegisterResult.Empty::new);
         time.after(1 + time.random.nextInt(2 * ANSWER_MS), () -> reader.accept(answer));
     }
 
-    void swap(Optional<Stamp> expected, Entry update, Consumer<HeadAnswer> writer) {
+    void swap(Optional<EntryId> expected, Entry update, Consumer<HeadRegisterResult> writer) {
         int begun = lineage;
         if (!reachable || time.happens(unknown)) {
             if (time.random.nextBoolean()) {
                 time.after(time.random.nextInt(LATE_MS), () -> swap(begun, expected, update));
             }
-            time.after(1_000, () -> writer.accept(new HeadAnswer.Unknown("no answer in time")));
+            time.after(1_000, () -> writer.accept(new HeadRegisterResult.Unknown("no answer in time")));
             return;
         }
         time.after(1 + time.random.nextInt(ANSWER_MS), () -> {
             boolean done = swap(begun, expected, update) && !time.happens(0.1); // a retry finds its own value: false
             time.after(
                     1 + time.random.nextInt(ANSWER_MS),
-                    () -> writer.accept(done ? new HeadAnswer.Swapped() : new HeadAnswer.Lost()));
+                    () -> writer.accept(done ? new HeadRegisterResult.Swapped() : new HeadRegisterResult.Lost()));
         });
     }
 
-    private boolean swap(int begun, Optional<Stamp> expected, Entry update) {
+    private boolean swap(int begun, Optional<EntryId> expected, Entry update) {
         boolean matches = begun == lineage && head.map(Entry::stamp).equals(expected);
         if (matches) {
             head = Optional.of(update);

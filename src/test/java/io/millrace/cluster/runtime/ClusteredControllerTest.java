@@ -7,8 +7,6 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.BrokerDecisions;
-import io.millrace.cluster.controller.BrokerStart;
-import io.millrace.cluster.controller.BrokerStart.PreviousStop;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.controller.ControllerTasks;
 import io.millrace.cluster.controller.CreateTopic;
@@ -16,6 +14,8 @@ import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.IsrMember;
 import io.millrace.cluster.controller.IsrOutcome;
 import io.millrace.cluster.controller.IsrProposal;
+import io.millrace.cluster.controller.RegisterBroker;
+import io.millrace.cluster.controller.RegisterBroker.PreviousStop;
 import io.millrace.cluster.controller.TopicSelector;
 import io.millrace.common.Outcome;
 import io.millrace.common.SystemClock;
@@ -246,7 +246,8 @@ class ClusteredControllerTest {
         UUID incarnation = new UUID(nodeId, 1);
         FakeCluster.Store store = cluster.store();
         cluster.join(nodeId, incarnation);
-        ClusterDuties duties = new ClusterDuties(config, cluster, new ControllerTasks(), SystemClock.INSTANCE);
+        ControllerBackgroundTasks duties =
+                new ControllerBackgroundTasks(config, cluster, new ControllerTasks(), SystemClock.INSTANCE);
         ControllerVerticle metadata = new ControllerVerticle(nodeId, store, duties);
         Opening opening = new Opening();
         metadata.tell(opening);
@@ -261,8 +262,8 @@ class ClusteredControllerTest {
                         store,
                         new Controller(config, new Random(nodeId)),
                         opening));
-        BrokerStart start =
-                new BrokerStart(nodeId, incarnation, "fake-cluster", List.of(), Optional.empty(), PreviousStop.CLEAN);
+        RegisterBroker start = new RegisterBroker(
+                nodeId, incarnation, "fake-cluster", List.of(), Optional.empty(), PreviousStop.CLEAN);
         await(metadata.submit(state -> new BrokerDecisions(config).register(state, start)));
         await(metadata.submit(state -> BrokerDecisions.ready(state, nodeId, incarnation)));
     }

@@ -7,19 +7,19 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterStore;
 import io.millrace.cluster.CommitOutcome;
+import io.millrace.cluster.CommitUnknownException;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
 import io.millrace.cluster.MetadataChange.DeletedTopicCleared;
 import io.millrace.cluster.MetadataChange.TopicDeleted;
 import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.UndecidedCommit;
 import io.millrace.cluster.controller.Controller;
 import io.millrace.cluster.controller.CreateTopic;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.controller.TopicSelector;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.config.BrokerConfig;
 import io.millrace.service.metadata.TopicService;
 import io.millrace.service.transaction.BlockProducerIds;
@@ -169,7 +169,7 @@ class ControllerVerticleTest {
                 .get(0);
 
         assertThat(refused)
-                .isEqualTo(new Outcome.Refused<>(new Refusal(
+                .isEqualTo(new Outcome.Refused<>(new OperationError(
                         Reason.STORAGE_ERROR, "The change could not be written to disk: No space left on device")));
         assertThat(done).isInstanceOf(Outcome.Done.class);
     }
@@ -177,7 +177,7 @@ class ControllerVerticleTest {
     @Test
     void aCommitThatNoMajorityAnsweredHasTimedOut() throws Exception {
         ControllerVerticle verticle = deploy(this::record);
-        store.failure = Optional.of(new UndecidedCommit("no answer in time"));
+        store.failure = Optional.of(new CommitUnknownException("no answer in time"));
 
         Outcome<Boolean> refused = await(verticle.submit(state -> register(2)));
 

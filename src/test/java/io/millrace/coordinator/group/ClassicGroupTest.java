@@ -7,7 +7,7 @@ import static io.millrace.coordinator.group.ClassicClient.bytes;
 import static io.millrace.coordinator.group.ClassicClient.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.Heartbeat;

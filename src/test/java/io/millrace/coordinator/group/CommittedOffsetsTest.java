@@ -3,13 +3,13 @@ package io.millrace.coordinator.group;
 import static io.millrace.coordinator.group.ClassicClient.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
 import io.millrace.coordinator.group.command.DescribeGroup;
-import io.millrace.coordinator.group.command.ForgetPartitions;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetDelete;
@@ -196,9 +196,9 @@ class CommittedOffsetsTest {
     void forgetsDeletedPartitions() {
         commitAlone(5, "");
 
-        var forgotten = driver.send(new ForgetPartitions(List.of(
-                new ForgetPartitions.Deleted(new TopicId(7, 1), ORDERS_0),
-                new ForgetPartitions.Deleted(new TopicId(7, 1), new TopicPartition("orders", 1)))));
+        var forgotten = driver.send(new DeletePartitionOffsets(List.of(
+                new DeletePartitionOffsets.Deleted(new TopicId(7, 1), ORDERS_0),
+                new DeletePartitionOffsets.Deleted(new TopicId(7, 1), new TopicPartition("orders", 1)))));
 
         assertThat(forgotten.reply().count()).isEqualTo(1);
         assertThat(fetched()).isEqualTo(OffsetFetch.NO_OFFSET);

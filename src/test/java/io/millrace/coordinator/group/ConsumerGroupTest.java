@@ -4,8 +4,8 @@ import static io.millrace.coordinator.group.ConsumerClient.GROUP;
 import static io.millrace.coordinator.group.ConsumerClient.REBALANCE_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
@@ -15,7 +15,7 @@ import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.consumer.SubscribedTopics;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import java.util.List;
@@ -252,7 +252,7 @@ class ConsumerGroupTest {
         int epoch = describe().groupEpoch();
         var had = instance.owned;
         var tooEarly = new ConsumerClient(driver, "m-9", Optional.of("i-1")).heartbeat();
-        instance.leave(MemberProgress.AWAY);
+        instance.leave(CurrentAssignment.AWAY);
 
         ConsumerClient restarted = new ConsumerClient(driver, "m-3", Optional.of("i-1"));
         restarted.beat();
@@ -310,7 +310,7 @@ class ConsumerGroupTest {
                 .positions()
                 .get(0)
                 .refusal()
-                .map(Refusal::reason);
+                .map(OperationError::reason);
     }
 
     private Pending<OffsetCommit.Reply> send(String memberId, int partition, int epoch) {

@@ -11,7 +11,7 @@ import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import io.millrace.coordinator.group.shared.ShareTimings;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.shared.StreamsSettings;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import java.util.Random;
@@ -28,7 +28,7 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
     }
 
     GroupDriver(GroupSettings settings, ConsumerTimings timings, TopicCatalog topics, Random random) {
-        this(settings, timings, group -> StreamsRules.DEFAULTS, topics, random);
+        this(settings, timings, group -> StreamsGroupConfig.DEFAULTS, topics, random);
     }
 
     GroupDriver(
@@ -44,7 +44,7 @@ final class GroupDriver extends CoordinatorDriver<GroupEvent, GroupCoordinator> 
         this(
                 GroupSettings.DEFAULTS,
                 ConsumerTimings.same(SESSION_TIMEOUT_MS, HEARTBEAT_INTERVAL_MS, 1_000),
-                group -> StreamsRules.DEFAULTS,
+                group -> StreamsGroupConfig.DEFAULTS,
                 topics,
                 new Random(1),
                 heap);

@@ -2,16 +2,16 @@ package io.millrace.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.TestHeap;
 import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.InitializeShares;
+import io.millrace.coordinator.group.command.InitializeShareState;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
-import io.millrace.coordinator.group.command.SharesInitialized;
+import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.shared.GroupSettings;
@@ -32,7 +32,7 @@ class GroupHeapTest {
     private final FakeTopics topics = FakeTopics.none().with("orders", 3);
     private final GroupDriver driver = new GroupDriver(topics, heap.heap());
 
-    private Optional<Refusal> commit(String groupId, int partition, String metadata) {
+    private Optional<OperationError> commit(String groupId, int partition, String metadata) {
         return driver.send(ClassicClient.commitOf(groupId, "", Optional.empty(), -1, "orders", partition, 5, metadata))
                 .reply()
                 .positions()
@@ -64,9 +64,9 @@ class GroupHeapTest {
     void rejectsNewGroupsOfEveryTypeAndNamesTheSetting() {
         int count = fill();
 
-        assertThat(commit("new", 0, "")).hasValueSatisfying(refusal -> {
-            assertThat(refusal.reason()).isEqualTo(Reason.POLICY_VIOLATION);
-            assertThat(refusal.message()).contains("create group new", SETTING);
+        assertThat(commit("new", 0, "")).hasValueSatisfying(operationError -> {
+            assertThat(operationError.reason()).isEqualTo(Reason.POLICY_VIOLATION);
+            assertThat(operationError.message()).contains("create group new", SETTING);
         });
         assertFull(new ClassicClient(driver).join());
         assertFull(new ClassicClient(driver).askingForAnId().join());
@@ -97,14 +97,14 @@ class GroupHeapTest {
     void metadataOfExistingOffsetsIsBoundedAndCommitsOfTheSameSizeStillWork() {
         int count = fill();
 
-        List<Refusal> rejected = IntStream.range(0, count)
+        List<OperationError> rejected = IntStream.range(0, count)
                 .mapToObj(number -> commit("old-" + number, 0, "x".repeat(4_000)))
                 .flatMap(Optional::stream)
                 .toList();
 
         assertThat(rejected)
                 .hasSizeGreaterThan(count - 11)
-                .allMatch(refusal -> refusal.message().contains(SETTING));
+                .allMatch(operationError -> operationError.message().contains(SETTING));
         assertThat(heap.account().usedBytes()).isLessThanOrEqualTo(LIMIT_BYTES);
         assertThat(commit("old-0", 0, "y".repeat(4_000))).isEmpty();
         assertThat(commit("old-" + (count - 1), 0, "")).isEmpty();
@@ -178,10 +178,12 @@ class GroupHeapTest {
     @Test
     void aShareConsumerWhosePartitionsCannotBeCreatedGetsTheError() {
         int epoch = shareHeartbeat("m-1", 0).reply().memberEpoch();
-        InitializeShares request = (InitializeShares) driver.effects().remove();
+        InitializeShareState request = (InitializeShareState) driver.effects().remove();
 
-        driver.send(new SharesInitialized(
-                "jobs", request.topics(), Optional.of(new Refusal(Reason.POLICY_VIOLATION, "heap.shares.max.bytes"))));
+        driver.send(new ShareStateInitialized(
+                "jobs",
+                request.topics(),
+                Optional.of(new OperationError(Reason.POLICY_VIOLATION, "heap.shares.max.bytes"))));
 
         Pending<ShareGroupHeartbeat.Reply> rejected = shareHeartbeat("m-1", epoch);
         assertThat(rejected.refusal()).isEqualTo(Reason.GROUP_MAX_SIZE_REACHED);

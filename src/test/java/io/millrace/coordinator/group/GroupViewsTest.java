@@ -3,7 +3,7 @@ package io.millrace.coordinator.group;
 import static io.millrace.coordinator.group.ClassicClient.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.PositionView;

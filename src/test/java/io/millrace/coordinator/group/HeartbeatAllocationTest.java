@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.coordinator.Allocation;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.TestHeap;
-import io.millrace.coordinator.group.command.InitializeShares;
+import io.millrace.coordinator.group.command.InitializeShareState;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
-import io.millrace.coordinator.group.command.SharesInitialized;
+import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import java.util.Arrays;
@@ -93,8 +93,8 @@ class HeartbeatAllocationTest {
                     .memberEpoch();
         });
         round.run();
-        while (driver.effects().poll() instanceof InitializeShares request) {
-            driver.send(new SharesInitialized("jobs", request.topics(), Optional.empty()));
+        while (driver.effects().poll() instanceof InitializeShareState request) {
+            driver.send(new ShareStateInitialized("jobs", request.topics(), Optional.empty()));
         }
         settle(round);
 

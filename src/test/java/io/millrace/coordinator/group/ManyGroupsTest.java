@@ -6,7 +6,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Allocation;
 import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.ForgetPartitions;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewNextGroups;
@@ -130,8 +130,9 @@ class ManyGroupsTest {
     void deletesTheOffsetsOfADeletedTopicInSlices() {
         int before = driver.log().size();
 
-        var forgotten = driver.send(new ForgetPartitions(IntStream.range(0, PARTITIONS)
-                .mapToObj(partition -> new ForgetPartitions.Deleted(topicId, new TopicPartition("orders", partition)))
+        var forgotten = driver.send(new DeletePartitionOffsets(IntStream.range(0, PARTITIONS)
+                .mapToObj(partition ->
+                        new DeletePartitionOffsets.Deleted(topicId, new TopicPartition("orders", partition)))
                 .toList()));
 
         assertThat(driver.log().size() - before).isEqualTo(OffsetExpiry.SLICE_EVENTS);

@@ -3,8 +3,8 @@ package io.millrace.coordinator.group;
 import static io.millrace.coordinator.group.ConsumerClient.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ConsumerProtocol;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
@@ -171,7 +171,7 @@ class MigrationTest {
 
         var zombie = ClassicClient.commitOf(GROUP, old.memberId(), Optional.empty(), before, "orders", 0, 5, "");
 
-        assertThat(driver.send(zombie).reply().positions().get(0).refusal().map(Refusal::reason))
+        assertThat(driver.send(zombie).reply().positions().get(0).refusal().map(OperationError::reason))
                 .contains(Reason.ILLEGAL_GENERATION);
     }
 

@@ -2,12 +2,12 @@ package io.millrace.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.EndOffsets;
+import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.OffsetTransaction;
@@ -88,7 +88,7 @@ class OffsetTransactionsTest {
         var first = driver.send(commit(0, 5));
         var second = driver.send(commit(0, 6));
 
-        answer(Optional.of(new Refusal(Reason.INVALID_TXN_STATE, "no")));
+        answer(Optional.of(new OperationError(Reason.INVALID_TXN_STATE, "no")));
 
         assertThat(first.refusal()).isEqualTo(Reason.INVALID_TXN_STATE);
         assertThat(second.refusal()).isEqualTo(Reason.INVALID_TXN_STATE);
@@ -123,12 +123,12 @@ class OffsetTransactionsTest {
     void fencesOldProducersAndOldCoordinators() {
         commitInTransaction(1, 5);
 
-        assertThat(driver.send(new EndOffsets(PRODUCER, (short) 0, COORDINATOR_EPOCH, true, false))
+        assertThat(driver.send(new EndOffsetTransaction(PRODUCER, (short) 0, COORDINATOR_EPOCH, true, false))
                         .refusal())
                 .isEqualTo(Reason.INVALID_PRODUCER_EPOCH);
         driver.send(end(2, true)).reply();
         commitInTransaction(2, 6);
-        assertThat(driver.send(new EndOffsets(PRODUCER, (short) 3, COORDINATOR_EPOCH - 1, true, true))
+        assertThat(driver.send(new EndOffsetTransaction(PRODUCER, (short) 3, COORDINATOR_EPOCH - 1, true, true))
                         .refusal())
                 .isEqualTo(Reason.TRANSACTION_COORDINATOR_FENCED);
     }
@@ -170,7 +170,7 @@ class OffsetTransactionsTest {
                 open.put(producerId, (long) step);
             } else if (choice < 9) {
                 boolean commit = random.nextBoolean();
-                driver.send(new EndOffsets(producerId, (short) (epoch + 1), COORDINATOR_EPOCH, commit, true));
+                driver.send(new EndOffsetTransaction(producerId, (short) (epoch + 1), COORDINATOR_EPOCH, commit, true));
                 epochs.put(producerId, (short) (epoch + 1));
                 Long pending = open.remove(producerId);
                 counts = commit && pending != null ? Math.max(counts, pending) : counts;
@@ -193,7 +193,7 @@ class OffsetTransactionsTest {
         }
     }
 
-    private void answer(Optional<Refusal> refusal) {
+    private void answer(Optional<OperationError> refusal) {
         VerifyTransaction question = driver.nextQuestion();
         driver.send(new TransactionVerified(
                 question.transaction().producerId(),
@@ -218,8 +218,8 @@ class OffsetTransactionsTest {
                 List.of(new OffsetCommit.Position(TopicId.ZERO, ORDERS_0, offset, -1, "")));
     }
 
-    private static EndOffsets end(int epoch, boolean commit) {
-        return new EndOffsets(PRODUCER, (short) epoch, COORDINATOR_EPOCH, commit, true);
+    private static EndOffsetTransaction end(int epoch, boolean commit) {
+        return new EndOffsetTransaction(PRODUCER, (short) epoch, COORDINATOR_EPOCH, commit, true);
     }
 
     private OffsetFetch.FetchedPosition fetched(boolean requireStable) {

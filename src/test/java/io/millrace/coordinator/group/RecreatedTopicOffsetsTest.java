@@ -3,12 +3,12 @@ package io.millrace.coordinator.group;
 import static io.millrace.coordinator.group.ClassicClient.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.group.command.EndOffsets;
-import io.millrace.coordinator.group.command.ForgetPartitions;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
+import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.OffsetTransaction;
@@ -59,7 +59,7 @@ class RecreatedTopicOffsetsTest {
                     question.attempt(),
                     Optional.empty()));
         }
-        return pending.reply().positions().get(0).refusal().map(Refusal::reason);
+        return pending.reply().positions().get(0).refusal().map(OperationError::reason);
     }
 
     private long fetched() {
@@ -102,7 +102,8 @@ class RecreatedTopicOffsetsTest {
     void areForgottenWithoutThoseOfTheNewTopic() {
         commit(id(), 2, Optional.empty());
 
-        var forgotten = driver.send(new ForgetPartitions(List.of(new ForgetPartitions.Deleted(before, ORDERS_0))));
+        var forgotten =
+                driver.send(new DeletePartitionOffsets(List.of(new DeletePartitionOffsets.Deleted(before, ORDERS_0))));
 
         assertThat(forgotten.reply().count()).isZero();
         assertThat(fetched()).isEqualTo(2);
@@ -116,7 +117,7 @@ class RecreatedTopicOffsetsTest {
         topics.remove("orders");
         topics.with("orders", 1);
 
-        driver.send(new EndOffsets(99, (short) 0, 1, true, false)).reply();
+        driver.send(new EndOffsetTransaction(99, (short) 0, 1, true, false)).reply();
 
         assertThat(fetched()).isEqualTo(OffsetFetch.NO_OFFSET);
     }

@@ -2,8 +2,8 @@ package io.millrace.coordinator.group;
 
 import static io.millrace.coordinator.group.ClassicClient.GROUP;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver;

@@ -2,25 +2,25 @@ package io.millrace.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.Effect;
-import io.millrace.coordinator.group.command.ChangeShares;
+import io.millrace.coordinator.group.command.AlterSharedTopics;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DeleteGroup;
-import io.millrace.coordinator.group.command.ForgetPartitions;
-import io.millrace.coordinator.group.command.ForgetShares;
-import io.millrace.coordinator.group.command.InitializeShares;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
+import io.millrace.coordinator.group.command.DeleteShareState;
+import io.millrace.coordinator.group.command.InitializeShareState;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.ShareGroupDescribe;
 import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
-import io.millrace.coordinator.group.command.SharesForgotten;
-import io.millrace.coordinator.group.command.SharesInitialized;
+import io.millrace.coordinator.group.command.ShareStateDeleted;
+import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
 import io.millrace.coordinator.group.shared.GroupSettings;
@@ -52,13 +52,13 @@ class ShareGroupTest {
         List<Effect> effects = new ArrayList<>(driver.effects());
         driver.effects().clear();
         for (Effect effect : effects) {
-            if (effect instanceof InitializeShares initialize) {
-                driver.send(new SharesInitialized(
+            if (effect instanceof InitializeShareState initialize) {
+                driver.send(new ShareStateInitialized(
                         initialize.groupId(),
                         initialize.topics(),
-                        well ? Optional.empty() : Optional.of(new Refusal(Reason.TIMED_OUT, "timed out"))));
-            } else if (effect instanceof ForgetShares forget) {
-                driver.send(new SharesForgotten(forget.groupId(), forget.topics(), Optional.empty()));
+                        well ? Optional.empty() : Optional.of(new OperationError(Reason.TIMED_OUT, "timed out"))));
+            } else if (effect instanceof DeleteShareState forget) {
+                driver.send(new ShareStateDeleted(forget.groupId(), forget.topics(), Optional.empty()));
             }
         }
         return effects;
@@ -251,11 +251,13 @@ class ShareGroupTest {
         TopicId orders = topics.byName("orders").orElseThrow().id();
         topics.remove("orders");
 
-        driver.send(new ForgetPartitions(
-                        List.of(new ForgetPartitions.Deleted(orders, new TopicPartition("orders", 0)))))
+        driver.send(new DeletePartitionOffsets(
+                        List.of(new DeletePartitionOffsets.Deleted(orders, new TopicPartition("orders", 0)))))
                 .reply();
 
-        assertThat(driver.effects()).hasOnlyElementsOfType(ForgetShares.class).hasSize(1);
+        assertThat(driver.effects())
+                .hasOnlyElementsOfType(DeleteShareState.class)
+                .hasSize(1);
         assertThat(driver.send(new ShareGroupDescribe(GROUP)).reply().initialized())
                 .isEmpty();
         driver.advanceMs(1_000);
@@ -265,13 +267,13 @@ class ShareGroupTest {
     @Test
     void createsTheStatesThatAnAdministratorLeftOut() {
         TopicId orders = topics.byName("orders").orElseThrow().id();
-        driver.send(new ChangeShares(GROUP, List.of(new SharedTopic(orders, "orders", List.of(1))), List.of()))
+        driver.send(new AlterSharedTopics(GROUP, List.of(new SharedTopic(orders, "orders", List.of(1))), List.of()))
                 .reply();
 
         heartbeat("m-1", 0, "orders").reply();
 
         assertThat(carryOut(true))
                 .containsExactly(
-                        new InitializeShares(GROUP, List.of(new SharedTopic(orders, "orders", List.of(0, 2)))));
+                        new InitializeShareState(GROUP, List.of(new SharedTopic(orders, "orders", List.of(0, 2)))));
     }
 }

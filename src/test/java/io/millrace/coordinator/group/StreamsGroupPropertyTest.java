@@ -2,13 +2,13 @@ package io.millrace.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Reply;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.task.TaskId;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
@@ -38,8 +38,8 @@ class StreamsGroupPropertyTest {
         return new GroupDriver(
                 GroupSettings.DEFAULTS,
                 ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
-                groupId ->
-                        new StreamsRules(45_000, 5_000, 1_000, standbys, 3_000, 300, 5_000, List.of(), 60_000, 10_000),
+                groupId -> new StreamsGroupConfig(
+                        45_000, 5_000, 1_000, standbys, 3_000, 300, 5_000, List.of(), 60_000, 10_000),
                 topics,
                 random);
     }

@@ -7,7 +7,7 @@ import static io.millrace.coordinator.group.Topologies.together;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.DeleteGroup;
 import io.millrace.coordinator.group.command.ListGroups;
@@ -24,7 +24,7 @@ import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.task.TaskId;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ class StreamsGroupTest {
     private static final String GROUP = StreamsClient.GROUP;
 
     private final FakeTopics topics = FakeTopics.none().with("orders", 4);
-    private StreamsRules rules = StreamsRules.DEFAULTS;
+    private StreamsGroupConfig rules = StreamsGroupConfig.DEFAULTS;
     private final GroupDriver driver = new GroupDriver(
             GroupSettings.DEFAULTS,
             ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
@@ -150,7 +150,7 @@ class StreamsGroupTest {
 
     @Test
     void copiesAreOnOtherInstancesAndTakeOver() {
-        rules = new StreamsRules(45_000, 5_000, 0, 1, 0, 0, 5_000, List.of(), 60_000, 10_000);
+        rules = new StreamsGroupConfig(45_000, 5_000, 0, 1, 0, 0, 5_000, List.of(), 60_000, 10_000);
         StreamsClient first = alone();
         StreamsClient second = client("b");
         settle(first, second);

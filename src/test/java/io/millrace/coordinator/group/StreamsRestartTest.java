@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.task.TaskId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ class StreamsRestartTest {
     private final GroupDriver driver = new GroupDriver(
             GroupSettings.DEFAULTS,
             ConsumerTimings.same(GroupDriver.SESSION_TIMEOUT_MS, 5_000),
-            groupId -> StreamsRules.DEFAULTS,
+            groupId -> StreamsGroupConfig.DEFAULTS,
             FakeTopics.none().with("orders", 6).with("by-item", 6).with("counts", 6),
             new Random(1));
     private final Map<String, StreamsClient> running = new LinkedHashMap<>();
@@ -165,7 +165,7 @@ class StreamsRestartTest {
     void othersTakeOverWhenAnInstanceDoesNotReturn() {
         stop("c");
 
-        run(StreamsRules.DEFAULTS.rejoinDelayMs() + 500);
+        run(StreamsGroupConfig.DEFAULTS.rejoinDelayMs() + 500);
 
         assertThat(tasks().values()).allSatisfy(tasks -> assertThat(tasks).hasSize(6));
     }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.Command;
@@ -58,7 +58,7 @@ class CoordinatorShardTest {
     private final GatedDisk disk = new GatedDisk();
     private final Queue<Effect> announced = new ConcurrentLinkedQueue<>();
     private final Queue<ServingShard> announcers = new ConcurrentLinkedQueue<>();
-    private final Queue<Consumer<Optional<Refusal>>> termChecks = new ConcurrentLinkedQueue<>();
+    private final Queue<Consumer<Optional<OperationError>>> termChecks = new ConcurrentLinkedQueue<>();
     private Path dir;
     private HostedNode node;
     private TopicId topicId;
@@ -75,13 +75,14 @@ class CoordinatorShardTest {
         announced.add(announcement);
     }
 
-    private Future<Optional<Refusal>> checkTerm(Context caller, HostedPartition partition, int epoch, long deadline) {
-        Promise<Optional<Refusal>> doubt = Promise.promise();
+    private Future<Optional<OperationError>> checkTerm(
+            Context caller, HostedPartition partition, int epoch, long deadline) {
+        Promise<Optional<OperationError>> doubt = Promise.promise();
         termChecks.add(found -> caller.runOnContext(ignored -> doubt.complete(found)));
         return doubt.future();
     }
 
-    private Consumer<Optional<Refusal>> nextTermCheck() {
+    private Consumer<Optional<OperationError>> nextTermCheck() {
         Await.until("the term is checked", () -> !termChecks.isEmpty());
         return termChecks.remove();
     }
@@ -123,7 +124,7 @@ class CoordinatorShardTest {
     void holdsWhatMustBeLatestUntilTheTermIsConfirmedAndServesOthersMeanwhile() {
         value(await(submit(new Add("a", 3))));
         Future<Outcome<Long>> latest = submit(new ReadLatest("a"));
-        Consumer<Optional<Refusal>> check = nextTermCheck();
+        Consumer<Optional<OperationError>> check = nextTermCheck();
 
         assertThat(value(await(submit(new Read("a"))))).isEqualTo(3);
         assertThat(latest.isComplete()).isFalse();
@@ -135,12 +136,12 @@ class CoordinatorShardTest {
     @Test
     void aCheckSaysNothingOfWhatWasAskedAfterItBegan() {
         Future<Outcome<Long>> first = submit(new ReadLatest("a"));
-        Consumer<Optional<Refusal>> check = nextTermCheck();
+        Consumer<Optional<OperationError>> check = nextTermCheck();
         Future<Outcome<Long>> second = submit(new ReadLatest("a"));
         value(await(submit(new Read("a"))));
 
         check.accept(Optional.empty());
-        nextTermCheck().accept(Optional.of(new Refusal(Reason.NOT_LEADER, "leader epoch 0 is over")));
+        nextTermCheck().accept(Optional.of(new OperationError(Reason.NOT_LEADER, "leader epoch 0 is over")));
 
         assertThat(value(await(first))).isZero();
         assertThat(reason(await(second))).isEqualTo(Reason.NOT_COORDINATOR);

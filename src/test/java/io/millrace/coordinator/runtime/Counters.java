@@ -3,12 +3,12 @@ package io.millrace.coordinator.runtime;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.Effect;
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.coordinator.EventCodec;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.TimerKey;
-import io.millrace.coordinator.Turn;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -55,39 +55,39 @@ final class Counters implements Coordinator<Counters.Counted> {
     @Override
     @SuppressWarnings("unchecked") // All commands here are answered with a number.
     public <R> Decision<Counted> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
-        Turn<Counted> turn = new Turn<>(nowMs, this::apply);
+        DecisionBuilder<Counted> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         ReplyToken<Long> reply = (ReplyToken<Long>) replyTo;
         if (command instanceof Add add) {
-            turn.emit(new Counted(add.name(), total(add.name()) + add.amount()));
-            turn.answer(reply, total(add.name()));
+            decisionBuilder.emit(new Counted(add.name(), total(add.name()) + add.amount()));
+            decisionBuilder.answer(reply, total(add.name()));
         } else if (command instanceof AddAloud aloud) {
-            turn.emit(new Counted(aloud.name(), total(aloud.name()) + aloud.amount()));
-            turn.effect(new Announcement(aloud.name(), total(aloud.name())));
-            turn.answer(reply, total(aloud.name()));
+            decisionBuilder.emit(new Counted(aloud.name(), total(aloud.name()) + aloud.amount()));
+            decisionBuilder.effect(new Announcement(aloud.name(), total(aloud.name())));
+            decisionBuilder.answer(reply, total(aloud.name()));
         } else if (command instanceof AddMany many) {
             for (int i = 0; i < many.count(); i++) {
-                turn.emit(new Counted(many.name(), total(many.name()) + 1));
+                decisionBuilder.emit(new Counted(many.name(), total(many.name()) + 1));
             }
-            turn.answer(reply, total(many.name()));
+            decisionBuilder.answer(reply, total(many.name()));
         } else if (command instanceof ReadLater later) {
             parked.put(later.name(), reply);
-            turn.schedule(new Later(later.name()), later.delayMs());
+            decisionBuilder.schedule(new Later(later.name()), later.delayMs());
         } else if (command instanceof Read read) {
-            turn.answer(reply, total(read.name()));
+            decisionBuilder.answer(reply, total(read.name()));
         } else if (command instanceof ReadLatest read) {
-            turn.answer(reply, total(read.name()));
+            decisionBuilder.answer(reply, total(read.name()));
         } else {
             throw new IllegalStateException("made by a test");
         }
-        return turn.decision();
+        return decisionBuilder.decision();
     }
 
     @Override
     public Decision<Counted> fire(TimerKey timer, long nowMs) {
-        Turn<Counted> turn = new Turn<>(nowMs, this::apply);
+        DecisionBuilder<Counted> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
         String name = ((Later) timer).name();
-        turn.answer(parked.remove(name), total(name));
-        return turn.decision();
+        decisionBuilder.answer(parked.remove(name), total(name));
+        return decisionBuilder.decision();
     }
 
     @Override
@@ -97,7 +97,7 @@ final class Counters implements Coordinator<Counters.Counted> {
 
     @Override
     public Decision<Counted> loaded(long nowMs) {
-        return new Turn<Counted>(nowMs, this::apply).decision();
+        return new DecisionBuilder<Counted>(nowMs, this::apply).decision();
     }
 
     private long total(String name) {

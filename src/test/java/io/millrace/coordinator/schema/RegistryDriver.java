@@ -39,11 +39,11 @@ final class RegistryDriver extends CoordinatorDriver<SchemaEvent, SchemaRegistry
         return new SchemaContent(SchemaContent.AVRO, text, List.of(references), null, null);
     }
 
-    <T> Ruling<T> ask(SchemaCommand<T> command) {
+    <T> RegistryResult<T> ask(SchemaCommand<T> command) {
         return send(command).reply();
     }
 
-    Ruling<Registered> tryRegister(String subject, SchemaContent content, int id, int version) {
+    RegistryResult<Registered> tryRegister(String subject, SchemaContent content, int id, int version) {
         long basis = SchemaRegistry.basis(copy(), subject(subject));
         return ask(new SchemaCommand.Register(subject(subject), content, id, version, basis));
     }
@@ -52,18 +52,18 @@ final class RegistryDriver extends CoordinatorDriver<SchemaEvent, SchemaRegistry
         return granted(tryRegister(subject, content(text, references), SchemaCommand.ANY, SchemaCommand.ANY));
     }
 
-    static <T> T granted(Ruling<T> ruling) {
-        if (ruling instanceof Ruling.Granted<T> granted) {
+    static <T> T granted(RegistryResult<T> registryResult) {
+        if (registryResult instanceof RegistryResult.Granted<T> granted) {
             return granted.value();
         }
-        throw new AssertionError(ruling.toString());
+        throw new AssertionError(registryResult.toString());
     }
 
-    static Ruling.Fault fault(Ruling<?> ruling) {
-        if (ruling instanceof Ruling.Denied<?> denied) {
+    static RegistryResult.Fault fault(RegistryResult<?> registryResult) {
+        if (registryResult instanceof RegistryResult.Denied<?> denied) {
             return denied.fault();
         }
-        throw new AssertionError(ruling.toString());
+        throw new AssertionError(registryResult.toString());
     }
 
     void configure(String subject, String level) {

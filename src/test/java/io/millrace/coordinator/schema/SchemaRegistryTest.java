@@ -6,7 +6,7 @@ import static io.millrace.coordinator.schema.RegistryDriver.granted;
 import static io.millrace.coordinator.schema.RegistryDriver.subject;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.coordinator.schema.Ruling.Fault;
+import io.millrace.coordinator.schema.RegistryResult.Fault;
 import io.millrace.coordinator.schema.SchemaCommand.DeleteContext;
 import io.millrace.coordinator.schema.SchemaCommand.DeleteSubject;
 import io.millrace.coordinator.schema.SchemaCommand.DeleteVersion;

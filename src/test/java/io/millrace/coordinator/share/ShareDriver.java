@@ -6,7 +6,7 @@ import io.millrace.coordinator.EncodedEvent;
 import io.millrace.coordinator.TestHeap;
 
 /** The stored states of share groups, run by hand. Owned by one test. */
-final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareStates> {
+final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareCoordinator> {
     static final int UPDATES_PER_SNAPSHOT = 10;
 
     private static final ShareEventCodec CODEC = new ShareEventCodec();
@@ -16,7 +16,7 @@ final class ShareDriver extends CoordinatorDriver<ShareEvent, ShareStates> {
     }
 
     ShareDriver(CoordinatorHeap heap) {
-        super(() -> new ShareStates(UPDATES_PER_SNAPSHOT, heap), ShareDriver::throughTheLog);
+        super(() -> new ShareCoordinator(UPDATES_PER_SNAPSHOT, heap), ShareDriver::throughTheLog);
     }
 
     private static ShareEvent throughTheLog(ShareEvent event) {

@@ -2,10 +2,10 @@ package io.millrace.coordinator.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.share.Acknowledgement.Verdict;
-import io.millrace.coordinator.share.ShareClaim.Batch;
+import io.millrace.coordinator.share.AcquireRequest.Batch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +34,13 @@ class SharePartitionTest {
             read.add(new Batch(from, last, false));
             from = last + 1;
         }
-        return partition.acquire(new ShareClaim(memberId, read, maxRecords, exact, 500), nowMs);
+        return partition.acquire(new AcquireRequest(memberId, read, maxRecords, exact, 500), nowMs);
     }
 
     private Optional<Reason> acknowledge(String memberId, long first, long last, Verdict verdict) {
         return partition
                 .acknowledge(memberId, List.of(new Acknowledgement(first, last, verdict)), nowMs)
-                .map(Refusal::reason);
+                .map(OperationError::reason);
     }
 
     @Test
@@ -52,7 +52,7 @@ class SharePartitionTest {
 
     @Test
     void beginsARangeAtTheEndOfABatchThatMakesTheLastOneLargeEnough() {
-        var claim = new ShareClaim(
+        var claim = new AcquireRequest(
                 "a",
                 List.of(new Batch(0, 9, false), new Batch(10, 19, false), new Batch(20, 29, false)),
                 500,
@@ -129,12 +129,12 @@ class SharePartitionTest {
         acquire("a", 1, 10, false);
         acquire("b", 1, 10, false);
 
-        Optional<Refusal> refusal = partition.acknowledge(
+        Optional<OperationError> refusal = partition.acknowledge(
                 "a",
                 List.of(new Acknowledgement(0, 4, Verdict.ACCEPT), new Acknowledgement(10, 11, Verdict.ACCEPT)),
                 nowMs);
 
-        assertThat(refusal.map(Refusal::reason)).contains(Reason.INVALID_RECORD_STATE);
+        assertThat(refusal.map(OperationError::reason)).contains(Reason.INVALID_RECORD_STATE);
         assertThat(partition.settledCount()).isZero();
         assertThat(acknowledge("a", 0, 25, Verdict.ACCEPT)).contains(Reason.INVALID_REQUEST);
         assertThat(acknowledge("a", 0, 9, Verdict.ACCEPT)).isEmpty();
@@ -177,7 +177,7 @@ class SharePartitionTest {
     void offersWhatFailsInEverSmallerPartsAndTheLastTimeAlone() {
         SharePartition stored = new SharePartition(
                 limits(1_000, ShareBackoff.NONE), 0, List.of(new StoredRun(0, 99, RecordState.AVAILABLE, 3)));
-        ShareClaim claim = new ShareClaim("a", List.of(new Batch(0, 99, false)), 500, false, 500);
+        AcquireRequest claim = new AcquireRequest("a", List.of(new Batch(0, 99, false)), 500, false, 500);
 
         assertThat(stored.acquire(claim, nowMs)).containsExactly(new AcquiredRun(0, 49, 4));
         stored.release("a");
@@ -208,7 +208,7 @@ class SharePartitionTest {
         List<Batch> batches = Stream.of(new Batch(next, 29, false), new Batch(Math.max(30, next), 99, false))
                 .filter(batch -> batch.first() <= batch.last())
                 .toList();
-        List<AcquiredRun> acquired = partition.acquire(new ShareClaim("a", batches, 500, false, 500), nowMs);
+        List<AcquiredRun> acquired = partition.acquire(new AcquireRequest("a", batches, 500, false, 500), nowMs);
         assertThat(acquired).hasSize(1);
         return acquired.get(0);
     }
@@ -216,7 +216,7 @@ class SharePartitionTest {
     /** Java's consumer hands over one range with each poll, so that a marker must not end it. */
     @Test
     void markersBetweenRecordsAreInOneRangeWithThem() {
-        ShareClaim claim = new ShareClaim(
+        AcquireRequest claim = new AcquireRequest(
                 "a",
                 List.of(
                         new Batch(0, 0, false, true),
@@ -236,7 +236,7 @@ class SharePartitionTest {
     @Test
     void aMarkerAloneIsHandedOverOnce() {
         List<Batch> aborted = List.of(new Batch(0, 4, true), new Batch(5, 5, false, true));
-        ShareClaim claim = new ShareClaim("a", aborted, 500, false, 500);
+        AcquireRequest claim = new AcquireRequest("a", aborted, 500, false, 500);
 
         assertThat(partition.acquire(claim, nowMs)).containsExactly(new AcquiredRun(5, 5, 1));
         partition.release("a");
@@ -247,7 +247,7 @@ class SharePartitionTest {
 
     @Test
     void neverShowsWhatIsHidden() {
-        var claim = new ShareClaim(
+        var claim = new AcquireRequest(
                 "a",
                 List.of(new Batch(0, 9, true), new Batch(10, 19, false), new Batch(20, 20, true)),
                 500,
@@ -304,7 +304,7 @@ class SharePartitionTest {
         SharePartition anew =
                 new SharePartition(limits(100, ShareBackoff.NONE), partition.startOffset(), partition.takeChanges());
         for (SharePartition each : List.of(partition, anew)) {
-            ShareClaim claim = new ShareClaim("b", List.of(new Batch(3, 19, false)), 500, false, 500);
+            AcquireRequest claim = new AcquireRequest("b", List.of(new Batch(3, 19, false)), 500, false, 500);
             assertThat(each.startOffset()).isEqualTo(3);
             assertThat(each.settledCount()).isEqualTo(15);
             assertThat(each.acquire(claim, nowMs)).containsExactly(new AcquiredRun(3, 3, 1), new AcquiredRun(7, 7, 1));
@@ -336,7 +336,7 @@ class SharePartitionTest {
 
         assertThat(anew.startOffset()).isEqualTo(5);
         assertThat(anew.endOffset()).isEqualTo(13);
-        var claim = new ShareClaim("b", List.of(new Batch(5, 9, false), new Batch(10, 19, false)), 500, false, 500);
+        var claim = new AcquireRequest("b", List.of(new Batch(5, 9, false), new Batch(10, 19, false)), 500, false, 500);
         assertThat(anew.acquire(claim, nowMs))
                 .containsExactly(new AcquiredRun(5, 6, 2), new AcquiredRun(7, 9, 1), new AcquiredRun(13, 19, 1));
         assertThat(partition.hasChanges()).isFalse();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.share.Acknowledgement.Verdict;
+import io.millrace.coordinator.share.AcquireRequest.Batch;
 import io.millrace.coordinator.share.OffsetRuns.Run;
-import io.millrace.coordinator.share.ShareClaim.Batch;
 import io.millrace.testkit.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,7 +113,7 @@ class ShareSimulationTest {
             }
         }
         int wanted = 1 + random.nextInt(20);
-        List<AcquiredRun> acquired = partition.acquire(new ShareClaim(member, read, wanted, exact, 5), nowMs);
+        List<AcquiredRun> acquired = partition.acquire(new AcquireRequest(member, read, wanted, exact, 5), nowMs);
         long count = 0;
         for (AcquiredRun run : acquired) {
             count += run.last() - run.first() + 1;

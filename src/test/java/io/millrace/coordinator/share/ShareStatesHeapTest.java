@@ -15,7 +15,7 @@ class ShareStatesHeapTest {
 
     private static final long LIMIT_BYTES = 100_000;
 
-    private final TestHeap heap = TestHeap.of(HeapUse.SHARES, LIMIT_BYTES, ShareStates.RESERVED_PERCENT);
+    private final TestHeap heap = TestHeap.of(HeapUse.SHARES, LIMIT_BYTES, ShareCoordinator.RESERVED_PERCENT);
     private final ShareDriver driver = new ShareDriver(heap.heap());
 
     private static ShareKey key(int partition) {

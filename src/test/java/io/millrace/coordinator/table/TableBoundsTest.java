@@ -30,9 +30,9 @@ class TableBoundsTest {
                 .reply();
     }
 
-    private TableVersion tidy(Upkeep upkeep) {
-        return ((Outcome.Done<TopicTable>)
-                        tables.send(new TableCommand.Tidy(TOPIC, upkeep, -1)).reply())
+    private TableVersion tidy(SnapshotRetention snapshotRetention) {
+        return ((Outcome.Done<TopicTable>) tables.send(new TableCommand.Tidy(TOPIC, snapshotRetention, -1))
+                        .reply())
                 .value()
                 .rows();
     }
@@ -58,7 +58,7 @@ class TableBoundsTest {
         }
 
         tables.advanceMs(1);
-        TableVersion version = tidy(Upkeep.shared(500, 1));
+        TableVersion version = tidy(SnapshotRetention.shared(500, 1));
 
         assertThat(version.listed()).hasSize(10);
         assertThat(version.snapshots()).hasSize(30);
@@ -74,7 +74,7 @@ class TableBoundsTest {
                     .reply();
         }
 
-        assertThat(tidy(Upkeep.USUAL).schemas()).hasSize(10).containsKey(50);
+        assertThat(tidy(SnapshotRetention.USUAL).schemas()).hasSize(10).containsKey(50);
     }
 
     @Test

@@ -37,7 +37,7 @@ class TablePropertyTest {
     private static final TableEventCodec CODEC = new TableEventCodec();
     private static final TopicId TOPIC = new TopicId(1, 2);
     private static final int PARTITIONS = 3;
-    private static final Upkeep HASTY = new Upkeep(2_000, 3, 30, 1_000);
+    private static final SnapshotRetention HASTY = new SnapshotRetention(2_000, 3, 30, 1_000);
 
     private final CoordinatorDriver<TableEvent, TableCoordinator> tables =
             new CoordinatorDriver<>(TableCoordinator::new, TablePropertyTest::throughTheLog);

@@ -3,7 +3,7 @@ package io.millrace.coordinator.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.re2j.Pattern;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.Effect;

@@ -2,7 +2,7 @@ package io.millrace.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.memory.HeapUse;
 import io.millrace.coordinator.CoordinatorDriver.Pending;

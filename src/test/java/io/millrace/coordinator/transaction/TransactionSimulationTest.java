@@ -2,7 +2,7 @@ package io.millrace.coordinator.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.Effect;
@@ -165,7 +165,7 @@ class TransactionSimulationTest {
                     },
                     () -> {
                         busy = false;
-                        if (!pending.refusal().equals(Refusal.Reason.CONCURRENT_TRANSACTIONS)) {
+                        if (!pending.refusal().equals(OperationError.Reason.CONCURRENT_TRANSACTIONS)) {
                             giveUp();
                         }
                     }));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.file.FileReplacement;
 import io.millrace.common.file.FileReplacement.Durability;
-import io.millrace.security.own.OwnSecrets;
+import io.millrace.security.own.GeneratedSecrets;
 import io.millrace.testkit.Seeds;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -76,12 +76,12 @@ class WholeFilesTest {
 
     @Test
     void keepsTheKeysThatANodeMadeForItself() throws Exception {
-        new OwnSecrets(watched.resolve("own")).prepare(List.of("localhost"), "localhost:9092", NOW);
+        new GeneratedSecrets(watched.resolve("own")).prepare(List.of("localhost"), "localhost:9092", NOW);
         int made = diary.size();
-        new OwnSecrets(watched.resolve("own")).prepare(List.of("localhost"), "localhost:9093", NOW);
+        new GeneratedSecrets(watched.resolve("own")).prepare(List.of("localhost"), "localhost:9093", NOW);
 
         cutAtEveryMoment((left, moment) -> {
-            OwnSecrets secrets = new OwnSecrets(left.resolve("own"));
+            GeneratedSecrets secrets = new GeneratedSecrets(left.resolve("own"));
             assertThat(moment < made || Files.exists(secrets.login())).isTrue();
             secrets.prepare(List.of("localhost"), "localhost:9094", NOW);
             assertThat(Files.readString(secrets.login())).contains("localhost:9094");

@@ -1,7 +1,7 @@
 package io.millrace.http.audit;
 
-import static io.millrace.http.Needs.onCluster;
-import static io.millrace.http.Needs.onTopic;
+import static io.millrace.http.RequiredPermissions.onCluster;
+import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.ALTER;
 import static io.millrace.security.access.Operation.ALTER_CONFIGS;
 import static io.millrace.security.access.Operation.DELETE;
@@ -11,15 +11,15 @@ import static io.millrace.security.access.Operation.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.audit.AuditTrail;
+import io.millrace.audit.AuditLog;
 import io.millrace.audit.AuditedCaller;
 import io.millrace.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.http.Needs;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
 import io.millrace.security.access.Caller;
@@ -38,7 +38,7 @@ class HttpAuditTest {
             new AuditedCaller(new Caller("User:ann", "10.0.0.1"), "HTTPS", true, "curl");
     private static final Map<String, String> NOTHING = Map.of();
 
-    private final AuditTrail trail = new AuditTrail(
+    private final AuditLog trail = new AuditLog(
             BrokerConfig.defaults()
                     .with("audit.to", "file")
                     .with("audit.events", "management,admin,produce,consume")
@@ -51,35 +51,43 @@ class HttpAuditTest {
     private void ask(
             HttpMethod method,
             String route,
-            Needs needs,
+            RequiredPermissions requiredPermissions,
             Map<String, String> path,
             Map<String, String> query,
             String body,
             String reply) {
-        ask(method, route, needs, path, query, body, Future.succeededFuture(ApiReply.json(new JsonObject(reply))));
+        ask(
+                method,
+                route,
+                requiredPermissions,
+                path,
+                query,
+                body,
+                Future.succeededFuture(ApiReply.json(new JsonObject(reply))));
     }
 
     private void ask(
             HttpMethod method,
             String route,
-            Needs needs,
+            RequiredPermissions requiredPermissions,
             Map<String, String> path,
             Map<String, String> query,
             String body,
             Future<ApiReply> reply) {
-        Route asked = route(method, route, needs, reply);
+        Route asked = route(method, route, requiredPermissions, reply);
         audit.watch(ANN, asked, new ApiRequest(method, route, path, query, NOTHING, Buffer.buffer(body)), reply);
     }
 
-    private static Route route(HttpMethod method, String route, Needs needs, Future<ApiReply> reply) {
+    private static Route route(
+            HttpMethod method, String route, RequiredPermissions requiredPermissions, Future<ApiReply> reply) {
         RouteTable.Builder routes = RouteTable.builder();
         return (method.equals(HttpMethod.GET)
-                        ? routes.get(route, needs, request -> reply)
+                        ? routes.get(route, requiredPermissions, request -> reply)
                         : method.equals(HttpMethod.DELETE)
-                                ? routes.delete(route, needs, request -> reply)
+                                ? routes.delete(route, requiredPermissions, request -> reply)
                                 : method.equals(HttpMethod.PATCH)
-                                        ? routes.patch(route, needs, request -> reply)
-                                        : routes.post(route, needs, request -> reply))
+                                        ? routes.patch(route, requiredPermissions, request -> reply)
+                                        : routes.post(route, requiredPermissions, request -> reply))
                 .build()
                 .routes()
                 .get(0);
@@ -226,8 +234,8 @@ class HttpAuditTest {
 
     @Test
     void tellsWhatWasRefusedWhateverItWas() {
-        Future<ApiReply> refusal =
-                Future.failedFuture(new RequestRefused(ProblemCode.NOT_ALLOWED, "User:ann may not, and marked"));
+        Future<ApiReply> refusal = Future.failedFuture(
+                new RequestRejectedException(ProblemCode.NOT_ALLOWED, "User:ann may not, and marked"));
         ask(
                 HttpMethod.GET,
                 "/admin/topics/{topic}",

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.config.BrokerConfig;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
-import io.millrace.http.server.HttpGate;
+import io.millrace.http.server.HttpServerState;
 import io.millrace.http.server.HttpVerticle;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
@@ -27,7 +27,7 @@ class ConsoleRoutesTest {
     }
 
     private HttpProbe serving(Callable<ConsoleFiles> loader) {
-        HttpGate gate = new HttpGate();
+        HttpServerState gate = new HttpServerState();
         RouteTable.Builder routes = RouteTable.builder();
         new ConsoleRoutes(vertx, loader).addTo(routes);
         gate.open(routes.build(), List::of);

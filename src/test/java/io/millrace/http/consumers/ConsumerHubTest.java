@@ -9,8 +9,8 @@ import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.ClusterView;
 import io.millrace.cluster.MetadataChange;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.SystemClock;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -19,20 +19,20 @@ import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.cluster.EveryNode;
 import io.millrace.http.cluster.ForwardedRequests;
 import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.ScatterGather;
 import io.millrace.peer.EventBusPeerCalls;
-import io.millrace.security.access.AccessControl;
+import io.millrace.security.access.AclAuthorizer;
 import io.millrace.service.group.GroupService;
-import io.millrace.share.SharePlace;
+import io.millrace.share.SessionlessShareRequest;
+import io.millrace.share.SessionlessShareService;
+import io.millrace.share.ShareFetchParams;
+import io.millrace.share.SharePartitionId;
+import io.millrace.share.SharePartitionStatus;
 import io.millrace.share.ShareReply;
-import io.millrace.share.ShareReport;
-import io.millrace.share.ShareVisit;
-import io.millrace.share.ShareVisits;
-import io.millrace.share.ShareWishes;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FakeDataServices;
 import io.millrace.testkit.NoSchemas;
@@ -64,7 +64,7 @@ class ConsumerHubTest {
         @Override
         public <R> Future<Outcome<R>> submit(String groupId, GroupCommand<R> command) {
             asked.incrementAndGet();
-            return Future.succeededFuture(Outcome.refused(Refusal.Reason.NOT_COORDINATOR, "elsewhere"));
+            return Future.succeededFuture(Outcome.refused(OperationError.Reason.NOT_COORDINATOR, "elsewhere"));
         }
 
         @Override
@@ -73,24 +73,24 @@ class ConsumerHubTest {
         }
     }
 
-    private static final class NobodyShares implements ShareVisits {
+    private static final class NobodyShares implements SessionlessShareService {
         @Override
-        public Future<ShareReply> visit(ShareVisit visit, ShareWishes wishes) {
+        public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<Outcome<Long>> reopen(String groupId, SharePlace place, List<Long> offsets, int times) {
+        public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<Long> releaseAll(String groupId, SharePlace place) {
+        public Future<Long> releaseAll(String groupId, SharePartitionId place) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<List<ShareReport>> report(String groupId) {
+        public Future<List<SharePartitionStatus>> report(String groupId) {
             throw new UnsupportedOperationException("not asked here");
         }
 
@@ -114,7 +114,7 @@ class ConsumerHubTest {
         ClusterView cluster = nodes::image;
         FakeDataServices data = new FakeDataServices();
         EventBusPeerCalls peers = new EventBusPeerCalls(vertx, nodeId);
-        ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, AccessControl.OFF);
+        ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, AclAuthorizer.OFF);
         forwarded.serve().await();
         ConsumerHub.Ports ports = new ConsumerHub.Ports(
                 vertx,
@@ -124,7 +124,7 @@ class ConsumerHubTest {
                 cluster,
                 new RoutedReads(data, cluster, peers, nodeId, SystemClock.INSTANCE),
                 new RoutedOffsets(data, cluster, peers, nodeId),
-                new EveryNode(forwarded, cluster, 60_000),
+                new ScatterGather(forwarded, cluster, 60_000),
                 new NoSchemas(),
                 memory,
                 new RoutedShares(new NobodyShares(), cluster, peers, nodeId),

@@ -3,8 +3,8 @@ package io.millrace.http.consumers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
@@ -94,7 +94,7 @@ class GroupMembershipTest {
     void saysEverythingAgainWhenARequestMayBeLost() {
         join();
         Future<Void> lost = membership.heartbeat();
-        groups.answer(1, Outcome.refused(Refusal.Reason.COORDINATOR_NOT_AVAILABLE, "it moves"));
+        groups.answer(1, Outcome.refused(OperationError.Reason.COORDINATOR_NOT_AVAILABLE, "it moves"));
 
         membership.heartbeat();
 

@@ -8,9 +8,9 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Route;
 import io.millrace.http.RouteTable;
-import io.millrace.security.access.AccessControl;
 import io.millrace.security.access.AccessPolicy;
-import io.millrace.security.access.AccessRule;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.AclEntry;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.millrace.security.access.ResourcePattern;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoleResourceTest {
     private final FakeMetadata metadata = new FakeMetadata(BrokerConfig.defaults());
-    private final AccessControl control = new AccessControl(
+    private final AclAuthorizer control = new AclAuthorizer(
             Optional.of(new AccessPolicy(Set.of("User:root"), false)),
             () -> metadata.image().security().rules());
     private final AccessService access = new AccessService(metadata, metadata, control);
@@ -44,7 +44,8 @@ class RoleResourceTest {
         new RoleResource(
                         access,
                         control,
-                        new People(() -> metadata.image().security().users(), List.of(), Optional.of("SASL_SSL")))
+                        new KnownPrincipals(
+                                () -> metadata.image().security().users(), List.of(), Optional.of("SASL_SSL")))
                 .addTo(table);
         String path = role.isEmpty() ? "/admin/roles" : "/admin/roles/{role}";
         Route route = table.build().routes().stream()
@@ -64,7 +65,7 @@ class RoleResourceTest {
     }
 
     private void allow(String principal, Operation operation, ResourceKind kind, String name) {
-        access.add(List.of(new AccessRule(new ResourcePattern(kind, name, false), principal, "*", operation, true)))
+        access.add(List.of(new AclEntry(new ResourcePattern(kind, name, false), principal, "*", operation, true)))
                 .await();
     }
 
@@ -114,7 +115,7 @@ class RoleResourceTest {
         allow("User:ann", Operation.READ, ResourceKind.TOPIC, "orders");
         ask("POST", "", "{\"name\":\"analyst\",\"members\":[\"ann\"]}", false);
         RouteTable.Builder table = RouteTable.builder();
-        new RuleResource(access, control, people()).addTo(table);
+        new AclResource(access, control, people()).addTo(table);
         Route removal = table.build().routes().stream()
                 .filter(each -> each.method().equals(HttpMethod.DELETE))
                 .findFirst()
@@ -134,8 +135,8 @@ class RoleResourceTest {
         assertThat(members()).containsExactly("User:ann");
     }
 
-    private People people() {
-        return new People(() -> metadata.image().security().users(), List.of(), Optional.empty());
+    private KnownPrincipals people() {
+        return new KnownPrincipals(() -> metadata.image().security().users(), List.of(), Optional.empty());
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -119,7 +119,7 @@ class RecordParserTest {
     void saysWhatIsWrongWithABody(String body, EmbeddedFormat format, ProblemCode code) {
         assertThatThrownBy(() -> parse(body, format))
                 .isInstanceOfSatisfying(
-                        RequestRefused.class,
+                        RequestRejectedException.class,
                         refused -> assertThat(refused.problem().code()).isEqualTo(code));
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.filter.RecordFilter;
 import io.millrace.filter.RecordFilter.Verdict;
-import io.millrace.http.cluster.ReadPartition;
+import io.millrace.http.cluster.InMemoryFetchResult;
 import io.millrace.http.search.output.RecordView;
 import io.millrace.record.Compression;
 import io.millrace.record.RecordBatchBuilder;
@@ -39,7 +39,7 @@ class BatchCursorTest {
         for (ByteBuffer batch : batches) {
             all.put(batch.duplicate());
         }
-        return new BatchCursor(0, new ReadPartition(100, 100, 0, aborted, all.flip()), from, to);
+        return new BatchCursor(0, new InMemoryFetchResult(100, 100, 0, aborted, all.flip()), from, to);
     }
 
     private ScanStep scan(BatchCursor cursor) {

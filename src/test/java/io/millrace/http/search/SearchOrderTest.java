@@ -68,18 +68,18 @@ class SearchOrderTest {
         }
     }
 
-    private static List<Match> run(List<Log> logs, List<PartitionWalk> walks, SearchOrder order, Random random) {
+    private static List<Match> run(List<Log> logs, List<PartitionScan> walks, SearchOrder order, Random random) {
         MatchMerge merge = new MatchMerge(walks, order);
         List<Match> answered = new ArrayList<>();
         while (true) {
             for (Optional<Match> next = merge.next(); next.isPresent(); next = merge.next()) {
                 answered.add(next.get());
             }
-            List<PartitionWalk> wanted = merge.toRead(2);
+            List<PartitionScan> wanted = merge.toRead(2);
             if (wanted.isEmpty()) {
                 return answered;
             }
-            for (PartitionWalk walk : wanted) {
+            for (PartitionScan walk : wanted) {
                 Log log = logs.get(walk.partition());
                 walk.found(log.baseOf(walk.next()));
                 ScanStep step = log.step(walk.next(), Math.min(walk.wantedTo(), log.end()), 1 + random.nextInt(40));
@@ -107,10 +107,10 @@ class SearchOrderTest {
         return logs;
     }
 
-    private static PartitionWalk walk(Log log, SearchOrder order) {
+    private static PartitionScan walk(Log log, SearchOrder order) {
         return order == SearchOrder.OLDEST
-                ? new ForwardWalk(log.partition(), log.begin(), log.end(), true)
-                : new BackwardWalk(log.partition(), log.begin(), log.end(), Long.MAX_VALUE);
+                ? new ForwardScan(log.partition(), log.begin(), log.end(), true)
+                : new BackwardScan(log.partition(), log.begin(), log.end(), Long.MAX_VALUE);
     }
 
     @RepeatedTest(30)
@@ -118,7 +118,7 @@ class SearchOrderTest {
         Random random = Seeds.random("answersInTheOrderOfTime", repetition.getCurrentRepetition());
         List<Log> logs = logs(random, 0);
         for (SearchOrder order : SearchOrder.values()) {
-            List<PartitionWalk> walks =
+            List<PartitionScan> walks =
                     logs.stream().map(log -> walk(log, order)).toList();
 
             List<Match> answered = run(logs, walks, order, random);
@@ -137,7 +137,7 @@ class SearchOrderTest {
         Random random = Seeds.random("losesNothing", repetition.getCurrentRepetition());
         List<Log> logs = logs(random, 200);
         for (SearchOrder order : SearchOrder.values()) {
-            List<PartitionWalk> walks =
+            List<PartitionScan> walks =
                     logs.stream().map(log -> walk(log, order)).toList();
 
             List<Match> answered = run(logs, walks, order, random);
@@ -157,7 +157,7 @@ class SearchOrderTest {
 
     @Test
     void keepsOnlyTheLastMatchesOfAWindowThatAreWanted() {
-        BackwardWalk walk = new BackwardWalk(0, 0, 64, 3);
+        BackwardScan walk = new BackwardScan(0, 0, 64, 3);
 
         walk.take(step(0, 64, 10));
 
@@ -167,7 +167,7 @@ class SearchOrderTest {
 
     @Test
     void halvesAWindowWhoseMatchesAreTooManyBytes() {
-        BackwardWalk walk = new BackwardWalk(0, 0, 64, Long.MAX_VALUE);
+        BackwardScan walk = new BackwardScan(0, 0, 64, Long.MAX_VALUE);
 
         walk.take(step(0, 40, 40_000));
 
@@ -182,7 +182,7 @@ class SearchOrderTest {
 
     @Test
     void readsLargerWindowsWhileTheyAreSmallInBytes() {
-        BackwardWalk walk = new BackwardWalk(0, 0, 100_000, Long.MAX_VALUE);
+        BackwardScan walk = new BackwardScan(0, 0, 100_000, Long.MAX_VALUE);
 
         walk.take(step(100_000 - 64, 100_000, 1));
 
@@ -191,7 +191,7 @@ class SearchOrderTest {
 
     @Test
     void beginsWindowsWhereBatchesBegin() {
-        BackwardWalk walk = new BackwardWalk(0, 0, 1_000, Long.MAX_VALUE);
+        BackwardScan walk = new BackwardScan(0, 0, 1_000, Long.MAX_VALUE);
         assertThat(walk.next()).isEqualTo(936);
 
         walk.found(900);
@@ -201,8 +201,8 @@ class SearchOrderTest {
 
     @Test
     void goesOnBehindRecordsThatWereDeletedMeanwhile() {
-        ForwardWalk forward = new ForwardWalk(0, 10, 100, true);
-        BackwardWalk backward = new BackwardWalk(0, 0, 100, Long.MAX_VALUE);
+        ForwardScan forward = new ForwardScan(0, 10, 100, true);
+        BackwardScan backward = new BackwardScan(0, 0, 100, Long.MAX_VALUE);
 
         forward.startsAt(50);
         backward.startsAt(80);
@@ -215,10 +215,10 @@ class SearchOrderTest {
 
     @Test
     void findsWhatIsOnBothSidesOfRecordsThatCannotBeRead() {
-        ForwardWalk forward = new ForwardWalk(0, 0, 1_000, true);
-        BackwardWalk backward = new BackwardWalk(0, 0, 1_000, Long.MAX_VALUE);
+        ForwardScan forward = new ForwardScan(0, 0, 1_000, true);
+        BackwardScan backward = new BackwardScan(0, 0, 1_000, Long.MAX_VALUE);
 
-        for (PartitionWalk walk : List.of(forward, backward)) {
+        for (PartitionScan walk : List.of(forward, backward)) {
             while (!walk.done()) {
                 if (walk.next() >= 300 && walk.next() < 700) {
                     walk.passOver(700);

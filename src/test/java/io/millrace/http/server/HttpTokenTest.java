@@ -7,10 +7,10 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.PortConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.Needs;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
-import io.millrace.security.issuer.Issuers;
-import io.millrace.security.login.KnownUsers;
+import io.millrace.security.issuer.IdentityProviders;
+import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.security.login.Users;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
@@ -48,13 +48,13 @@ class HttpTokenTest {
                 .with("sasl.oauthbearer.jwks.endpoint.url", keys.toUri().toString())
                 .with("sasl.oauthbearer.expected.issuer", Mint.ISSUER)
                 .with("sasl.oauthbearer.expected.audience", Mint.AUDIENCE);
-        Issuers issuers = new Issuers(clock);
-        HttpGate gate = new HttpGate();
+        IdentityProviders identityProviders = new IdentityProviders(clock);
+        HttpServerState gate = new HttpServerState();
         HttpVerticle verticle = new HttpVerticle(config.http(), Optional.empty(), gate, new HttpMemory(1 << 20));
         RouteTable routes = RouteTable.builder()
                 .get(
                         "/me",
-                        Needs.NOTHING,
+                        RequiredPermissions.NOTHING,
                         request -> Future.succeededFuture(ApiReply.json(new JsonObject()
                                 .put("principal", request.header("principal"))
                                 .put("groups", request.header("groups")))))
@@ -62,12 +62,12 @@ class HttpTokenTest {
         gate.open(
                 routes,
                 List::of,
-                HttpUsers.of(
-                        new KnownUsers(() -> Users.NONE, Map.of()),
-                        issuers.of(new PortConfig(config, "")),
+                HttpAuthMechanisms.of(
+                        new ListenerUserDirectory(() -> Users.NONE, Map.of()),
+                        identityProviders.of(new PortConfig(config, "")),
                         (owner, endMs, nowMs) -> Future.succeededFuture(),
                         clock));
-        issuers.start(vertx);
+        identityProviders.start(vertx);
         vertx.deployVerticle(verticle).await();
         http = new HttpProbe("http://127.0.0.1:" + verticle.boundPort());
     }

@@ -9,14 +9,14 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.Needs;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
 import io.millrace.http.admin.ClusterStream;
 import io.millrace.quota.ClientQuotas;
 import io.millrace.quota.QuotaEntity;
+import io.millrace.quota.QuotaEntityType;
 import io.millrace.quota.QuotaKind;
 import io.millrace.quota.QuotaMeters;
-import io.millrace.quota.QuotaSubject;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import io.millrace.testkit.HttpProbe;
@@ -57,7 +57,7 @@ class HttpVerticleTest {
     /** One for a whole test: Vert.x closes a client that nobody refers to, whatever it is doing. */
     private final HttpClient client = vertx.createHttpClient();
 
-    private final HttpGate gate = new HttpGate();
+    private final HttpServerState gate = new HttpServerState();
     private final HttpMemory memory = new HttpMemory(10 * MAX_BODY_BYTES);
     private HttpProbe http = new HttpProbe("");
 
@@ -79,10 +79,13 @@ class HttpVerticleTest {
 
     private void open() {
         RouteTable routes = RouteTable.builder()
-                .get("/things/{thing}", Needs.NOTHING, request -> named(request), "depth")
-                .post("/things", Needs.NOTHING, request -> sized(request))
-                .delete("/things/{thing}", Needs.NOTHING, request -> Future.succeededFuture(ApiReply.noContent()))
-                .get("/broken", Needs.NOTHING, request -> {
+                .get("/things/{thing}", RequiredPermissions.NOTHING, request -> named(request), "depth")
+                .post("/things", RequiredPermissions.NOTHING, request -> sized(request))
+                .delete(
+                        "/things/{thing}",
+                        RequiredPermissions.NOTHING,
+                        request -> Future.succeededFuture(ApiReply.noContent()))
+                .get("/broken", RequiredPermissions.NOTHING, request -> {
                     throw new IllegalStateException("a bug");
                 })
                 .build();
@@ -294,7 +297,7 @@ class HttpVerticleTest {
     @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
     void takesTheRestOfARequestThatWasAnsweredWhileItWasPaused() throws IOException {
         RouteTable routes = RouteTable.builder()
-                .streamOf("application/x-ndjson", HttpMethod.POST, "/lines", Needs.NOTHING, context -> {
+                .streamOf("application/x-ndjson", HttpMethod.POST, "/lines", RequiredPermissions.NOTHING, context -> {
                     context.request().pause();
                     context.response().setStatusCode(404).end("no such topic");
                 })
@@ -321,7 +324,7 @@ class HttpVerticleTest {
                 RouteTable.builder()
                         .get(
                                 "/large",
-                                Needs.NOTHING,
+                                RequiredPermissions.NOTHING,
                                 request -> Future.succeededFuture(
                                         ApiReply.of(200, "text/plain", Buffer.buffer(new byte[sizeBytes]))))
                         .build(),
@@ -342,17 +345,18 @@ class HttpVerticleTest {
     @Test
     void tellsAClientBeyondItsQuotaWhenToComeAgain() {
         ClientQuotas quotas = ClientQuotas.NONE.with(
-                new QuotaEntity(Map.of(QuotaSubject.USER, Optional.empty())), Map.of(QuotaKind.PRODUCED_BYTES, 10.0));
+                new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.empty())),
+                Map.of(QuotaKind.PRODUCED_BYTES, 10.0));
         gate.limit(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
         gate.open(
                 RouteTable.builder()
                         .post(
                                 "/topics/{topic}",
-                                Needs.NOTHING,
+                                RequiredPermissions.NOTHING,
                                 request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
                         .get(
                                 "/topics/{topic}",
-                                Needs.NOTHING,
+                                RequiredPermissions.NOTHING,
                                 request -> Future.succeededFuture(ApiReply.json(new JsonObject())))
                         .build(),
                 List::of);
@@ -374,15 +378,16 @@ class HttpVerticleTest {
     @Test
     void countsAStreamThatHasItsEndForItself() {
         ClientQuotas quotas = ClientQuotas.NONE.with(
-                new QuotaEntity(Map.of(QuotaSubject.USER, Optional.empty())), Map.of(QuotaKind.FETCHED_BYTES, 10.0));
+                new QuotaEntity(Map.of(QuotaEntityType.USER, Optional.empty())), Map.of(QuotaKind.FETCHED_BYTES, 10.0));
         gate.limit(new QuotaMeters(() -> quotas, 1_000, SystemClock.INSTANCE));
         gate.open(
-                RouteTable.builder().stream(HttpMethod.GET, "/topics/{topic}/stream", Needs.NOTHING, context -> {
-                            context.response().endHandler(end -> {});
-                            context.response().end("x".repeat(1_000)).onFailure(failure -> {
-                                throw new AssertionError(failure);
-                            });
-                        })
+                RouteTable.builder().stream(
+                                HttpMethod.GET, "/topics/{topic}/stream", RequiredPermissions.NOTHING, context -> {
+                                    context.response().endHandler(end -> {});
+                                    context.response().end("x".repeat(1_000)).onFailure(failure -> {
+                                        throw new AssertionError(failure);
+                                    });
+                                })
                         .build(),
                 List::of);
 
@@ -404,7 +409,7 @@ class HttpVerticleTest {
                 RouteTable.builder().stream(
                                 HttpMethod.GET,
                                 "/things/{thing}/stream",
-                                Needs.NOTHING,
+                                RequiredPermissions.NOTHING,
                                 context -> context.response().end())
                         .build(),
                 () -> List.of());
@@ -462,7 +467,7 @@ class HttpVerticleTest {
                 RouteTable.builder()
                         .post(
                                 "/things",
-                                Needs.NOTHING,
+                                RequiredPermissions.NOTHING,
                                 request -> Future.succeededFuture(ApiReply.noContent()),
                                 "dry_run")
                         .build(),
@@ -475,12 +480,12 @@ class HttpVerticleTest {
     @Test
     void movesNoGroupForPagesOfOtherSites() {
         RouteTable routes = RouteTable.builder()
-                .get("/polled", Needs.NOTHING, request -> Future.succeededFuture(ApiReply.noContent()))
+                .get("/polled", RequiredPermissions.NOTHING, request -> Future.succeededFuture(ApiReply.noContent()))
                 .as("poll")
                 .stream(
                         HttpMethod.GET,
                         "/live",
-                        Needs.NOTHING,
+                        RequiredPermissions.NOTHING,
                         context -> context.response().end("open"),
                         "group")
                 .build();
@@ -518,7 +523,7 @@ class HttpVerticleTest {
                 RouteTable.builder().stream(
                                 HttpMethod.GET,
                                 "/live",
-                                Needs.NOTHING,
+                                RequiredPermissions.NOTHING,
                                 context -> context.response().end("open"))
                         .build(),
                 () -> List.of());

@@ -57,8 +57,8 @@ class PathSpellingTest {
         "/Admin/Topics, /Admin/Topics"
     })
     void hasOnePlainForm(String path, String plain) {
-        assertThat(PlainTarget.plain(path)).isEqualTo(plain);
-        assertThat(PlainTarget.plain(plain)).isEqualTo(plain);
+        assertThat(NormalizedRequest.plain(path)).isEqualTo(plain);
+        assertThat(NormalizedRequest.plain(plain)).isEqualTo(plain);
     }
 
     @Test

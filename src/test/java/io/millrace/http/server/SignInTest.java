@@ -6,14 +6,14 @@ import io.millrace.config.BrokerConfig;
 import io.millrace.config.PortConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.Needs;
+import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RouteTable;
-import io.millrace.security.issuer.Issuer;
-import io.millrace.security.issuer.Issuers;
-import io.millrace.security.login.KnownUsers;
+import io.millrace.security.issuer.IdentityProvider;
+import io.millrace.security.issuer.IdentityProviders;
+import io.millrace.security.login.ListenerUserDirectory;
 import io.millrace.security.login.Users;
-import io.millrace.security.token.IssuerSettings;
-import io.millrace.security.token.SignInSettings;
+import io.millrace.security.token.IdentityProviderConfig;
+import io.millrace.security.token.OidcLoginConfig;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.millrace.testkit.ManualClock;
@@ -69,15 +69,15 @@ class SignInTest {
                 .with("oauth.console.client.id", CLIENT)
                 .with("oauth.console.client.secret", "a secret&");
         PortConfig settings = new PortConfig(config, "");
-        Issuers issuers = new Issuers(clock);
-        Issuer known = issuers.of(settings).orElseThrow();
-        issuers.start(vertx);
-        HttpGate gate = new HttpGate();
+        IdentityProviders identityProviders = new IdentityProviders(clock);
+        IdentityProvider known = identityProviders.of(settings).orElseThrow();
+        identityProviders.start(vertx);
+        HttpServerState gate = new HttpServerState();
         HttpVerticle verticle = new HttpVerticle(config.http(), Optional.empty(), gate, new HttpMemory(1 << 20));
         RouteTable routes = RouteTable.builder()
                 .get(
                         "/me",
-                        Needs.NOTHING,
+                        RequiredPermissions.NOTHING,
                         request -> Future.succeededFuture(ApiReply.json(new JsonObject()
                                 .put("principal", request.header("principal"))
                                 .put("groups", request.header("groups")))))
@@ -85,13 +85,13 @@ class SignInTest {
         gate.open(
                 routes,
                 List::of,
-                HttpUsers.of(
-                                new KnownUsers(() -> users, Map.of()),
+                HttpAuthMechanisms.of(
+                                new ListenerUserDirectory(() -> users, Map.of()),
                                 Optional.of(known),
                                 (owner, endMs, nowMs) -> Future.succeededFuture(),
                                 clock)
                         .with(
-                                SignInSettings.of(settings, IssuerSettings.of(settings))
+                                OidcLoginConfig.of(settings, IdentityProviderConfig.of(settings))
                                         .map(known::signIn),
                                 () -> {
                                     users = Users.NONE.withSecret("shared");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
-import io.millrace.http.consumers.ConsumerCalls;
+import io.millrace.http.consumers.InternalConsumerClient;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.testkit.Await;
 import io.vertx.core.Future;
@@ -49,7 +49,7 @@ class GroupStreamTest {
         JsonArray records =
                 new JsonArray().add(new JsonObject().put("partition", 0).put("offset", 4));
         Promise<ApiReply> nothingMore = Promise.promise();
-        ConsumerCalls consumers = new ConsumerCalls(Map.of(
+        InternalConsumerClient consumers = new InternalConsumerClient(Map.of(
                 "consumer-create", answering("create", ApiReply.json(new JsonObject().put("instance_id", "c"))),
                 "consumer-subscribe", answering("subscribe", ApiReply.noContent()),
                 "consumer-commit", answering("commit", ApiReply.noContent()),

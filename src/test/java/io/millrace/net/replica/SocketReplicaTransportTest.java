@@ -221,9 +221,9 @@ class SocketReplicaTransportTest {
             requests.add(request);
             return echo(request);
         });
-        int port = await(vertx.eventBus().<JsonObject>request(ReplicaDoor.busAddress(LEADER), new JsonObject()))
+        int port = await(vertx.eventBus().<JsonObject>request(ReplicaServer.busAddress(LEADER), new JsonObject()))
                 .body()
-                .getInteger(ReplicaDoor.PORT);
+                .getInteger(ReplicaServer.PORT);
 
         try (WireSocket stranger = new WireSocket(port)) {
             stranger.sendFrame(new byte[16]);

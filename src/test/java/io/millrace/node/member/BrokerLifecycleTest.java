@@ -7,8 +7,8 @@ import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.MetadataChange.BrokerRegistered;
 import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.runtime.MetadataCommands;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.testkit.FakeCluster;
 import io.millrace.testkit.ManualClock;
 import io.vertx.core.Future;
@@ -29,8 +29,8 @@ class BrokerLifecycleTest {
 
     private final FakeCluster members = new FakeCluster();
     private ClusterState state = ClusterState.empty(-1);
-    private final MajorityWatch majority =
-            new MajorityWatch(members, () -> state.image(), new Standstill(new ManualClock(0)));
+    private final MajorityMonitor majority =
+            new MajorityMonitor(members, () -> state.image(), new ProcessPauseDetector(new ManualClock(0)));
     private final Promise<Object> answer = Promise.promise();
     private final Unanswered metadata = new Unanswered();
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.Outcome;
 import io.millrace.schema.FramedPayload;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
 import io.millrace.schema.ReferenceLookup;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaTag;
 import io.millrace.schema.SchemaText;
 import io.millrace.schema.SchemaType;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which columns schemas ask for. */
 class RowShapeTest {
-    private static Shape shape(SchemaType type, String text) throws MisfitException {
+    private static Shape shape(SchemaType type, String text) throws SchemaMismatchException {
         Outcome<ParsedSchema> parsed = SchemaFormats.parse(new SchemaText(type, text, List.of()), ReferenceLookup.NONE);
         ParsedSchema schema = ((Outcome.Done<ParsedSchema>) parsed).value();
         FramedPayload first = new FramedPayload(new SchemaTag.Id(1), null, ByteBuffer.wrap(new byte[1]));
@@ -67,7 +67,7 @@ class RowShapeTest {
                 new SchemaText(SchemaType.PROTOBUF, largeFirst, List.of()),
                 new SchemaText(SchemaType.JSON, json + "}}", List.of()))) {
             assertThatThrownBy(() -> shape(text.type(), text.text()))
-                    .isInstanceOf(MisfitException.class)
+                    .isInstanceOf(SchemaMismatchException.class)
                     .hasMessageContaining("more than 5000 columns");
         }
     }
@@ -80,6 +80,6 @@ class RowShapeTest {
 
         assertThatThrownBy(() ->
                         shape(SchemaType.AVRO, "{\"type\":\"record\",\"name\":\"Wide\",\"fields\":[" + fields + "]}"))
-                .isInstanceOf(MisfitException.class);
+                .isInstanceOf(SchemaMismatchException.class);
     }
 }

@@ -191,7 +191,7 @@ class ProtobufJsonTest {
                 new SchemaText(SchemaType.PROTOBUF, new String(resource("nested.proto"), StandardCharsets.UTF_8)));
         try {
             return ProtobufParser.parse(new SchemaText(SchemaType.PROTOBUF, text, references), lookup, true);
-        } catch (io.millrace.schema.MisfitException misfit) {
+        } catch (io.millrace.schema.SchemaMismatchException misfit) {
             throw new AssertionError(misfit.getMessage(), misfit);
         }
     }

@@ -7,8 +7,8 @@ import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
-import io.millrace.schema.MisfitException;
 import io.millrace.schema.ParsedSchema;
+import io.millrace.schema.SchemaMismatchException;
 import io.millrace.schema.SchemaReference;
 import io.millrace.schema.SchemaText;
 import io.millrace.schema.SchemaType;
@@ -60,12 +60,12 @@ class ProtocTest {
                     if (each[0].endsWith("(taken)")) {
                         assertThat(parse(each[1])).isNotNull();
                     } else {
-                        assertThatThrownBy(() -> parse(each[1])).isInstanceOf(MisfitException.class);
+                        assertThatThrownBy(() -> parse(each[1])).isInstanceOf(SchemaMismatchException.class);
                     }
                 }));
     }
 
-    private static ParsedSchema parse(String text) throws MisfitException {
+    private static ParsedSchema parse(String text) throws SchemaMismatchException {
         List<SchemaReference> used = REFERENCES.stream()
                 .filter(reference -> text.contains(reference.name()) || !text.contains("syntax"))
                 .toList();

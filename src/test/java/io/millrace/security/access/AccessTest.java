@@ -29,7 +29,7 @@ class AccessTest {
     @RepeatedTest(60)
     void decidesAsKafkaDoes(RepetitionInfo repetition) throws Exception {
         Random random = Seeds.random("access", repetition.getCurrentRepetition());
-        List<AccessRule> rules = Stream.generate(() -> rule(random))
+        List<AclEntry> rules = Stream.generate(() -> rule(random))
                 .limit(random.nextInt(1, 14))
                 .distinct()
                 .toList();
@@ -38,7 +38,7 @@ class AccessTest {
 
         for (int question = 0; question < 300; question++) {
             Caller caller = new Caller(pick(random, PRINCIPALS.subList(1, 5)), pick(random, ADDRESSES));
-            RuledAccess access = new RuledAccess(policy, index(rules), caller);
+            AclAccess access = new AclAccess(policy, index(rules), caller);
             Operation operation = pick(random, ASKED);
             ResourceKind kind = pick(random, List.of(ResourceKind.TOPIC, ResourceKind.GROUP));
             String name = pick(random, NAMES);
@@ -52,8 +52,8 @@ class AccessTest {
         }
     }
 
-    private static AccessRule rule(Random random) {
-        return new AccessRule(
+    private static AclEntry rule(Random random) {
+        return new AclEntry(
                 new ResourcePattern(
                         random.nextInt(4) == 0 ? ResourceKind.GROUP : ResourceKind.TOPIC,
                         pick(random, NAMES),
@@ -68,35 +68,35 @@ class AccessTest {
         return from.get(random.nextInt(from.size()));
     }
 
-    private static AccessRules index(List<AccessRule> rules) {
-        Map<ResourcePattern, List<AccessRule>> byPattern =
-                rules.stream().collect(Collectors.groupingBy(AccessRule::pattern));
-        return new AccessRules(byPattern);
+    private static AclSet index(List<AclEntry> rules) {
+        Map<ResourcePattern, List<AclEntry>> byPattern =
+                rules.stream().collect(Collectors.groupingBy(AclEntry::pattern));
+        return new AclSet(byPattern);
     }
 
     @Test
     void namesTheRuleThatDecided() {
-        AccessRule all = allow("orders", true, "User:ann", Operation.ALL);
-        AccessRule never = new AccessRule(
+        AclEntry all = allow("orders", true, "User:ann", Operation.ALL);
+        AclEntry never = new AclEntry(
                 new ResourcePattern(ResourceKind.TOPIC, "orders-eu", false), "User:*", "*", Operation.DELETE, false);
-        RuledAccess ann = new RuledAccess(STRICT, index(List.of(all, never)), new Caller("User:ann", "10.0.0.1"));
+        AclAccess ann = new AclAccess(STRICT, index(List.of(all, never)), new Caller("User:ann", "10.0.0.1"));
 
         assertEquals(
-                new Verdict(false, Verdict.Reason.RULE, List.of(never)),
+                new AuthorizationDecision(false, AuthorizationDecision.Reason.RULE, List.of(never)),
                 ann.explain(Operation.DELETE, ResourceKind.TOPIC, "orders-eu"));
         assertEquals(
-                new Verdict(true, Verdict.Reason.RULE, List.of(all)),
+                new AuthorizationDecision(true, AuthorizationDecision.Reason.RULE, List.of(all)),
                 ann.explain(Operation.READ, ResourceKind.TOPIC, "orders-eu"));
         assertEquals("User:* is not allowed to DELETE topic orders-eu", never.toString());
     }
 
     @Test
     void countsGroupsOfTheLoginInRulesAndAmongSuperUsers() {
-        AccessRules rules = index(List.of(allow("orders", false, "Group:ops", Operation.READ)));
+        AclSet rules = index(List.of(allow("orders", false, "Group:ops", Operation.READ)));
         AccessPolicy policy = new AccessPolicy(Set.of("Group:admins"), false);
-        RuledAccess alone = new RuledAccess(policy, rules, new Caller("User:ann", "10.0.0.1"));
-        RuledAccess ops = new RuledAccess(policy, rules, new Caller("User:ann", "10.0.0.1", Set.of("ops", "dev")));
-        RuledAccess admin = new RuledAccess(policy, rules, new Caller("User:ann", "10.0.0.1", Set.of("admins")));
+        AclAccess alone = new AclAccess(policy, rules, new Caller("User:ann", "10.0.0.1"));
+        AclAccess ops = new AclAccess(policy, rules, new Caller("User:ann", "10.0.0.1", Set.of("ops", "dev")));
+        AclAccess admin = new AclAccess(policy, rules, new Caller("User:ann", "10.0.0.1", Set.of("admins")));
 
         assertFalse(alone.allows(Operation.READ, ResourceKind.TOPIC, "orders"));
         assertFalse(alone.allowsSomewhere(Operation.READ, ResourceKind.TOPIC));
@@ -109,7 +109,7 @@ class AccessTest {
     @Test
     void aPartOfATopicIsForWhomARuleNamesIt() {
         Caller ann = new Caller("User:ann", "10.0.0.1");
-        AccessRule never = new AccessRule(
+        AclEntry never = new AclEntry(
                 new ResourcePattern(ResourceKind.TOPIC, "orders", false), "User:ann", "*", Operation.READ, false);
         AccessPolicy open = new AccessPolicy(Set.of(), true);
 
@@ -121,8 +121,8 @@ class AccessTest {
         assertFalse(seesPart(STRICT, ann, allow("orders", false, "User:ann", Operation.WRITE)));
     }
 
-    private static boolean seesPart(AccessPolicy policy, Caller caller, AccessRule... rules) {
-        RuledAccess access = new RuledAccess(policy, index(List.of(rules)), caller);
+    private static boolean seesPart(AccessPolicy policy, Caller caller, AclEntry... rules) {
+        AclAccess access = new AclAccess(policy, index(List.of(rules)), caller);
         String part = ResourcePattern.masked("orders");
         boolean allowed = access.allows(Operation.READ, ResourceKind.TOPIC, part);
         assertEquals(
@@ -133,7 +133,7 @@ class AccessTest {
 
     @Test
     void forgetsAnswersOfMadeUpNames() {
-        RuledAccess ann = new RuledAccess(
+        AclAccess ann = new AclAccess(
                 STRICT,
                 index(List.of(allow("orders", false, "User:ann", Operation.READ))),
                 new Caller("User:ann", "10.0.0.1"));
@@ -143,8 +143,7 @@ class AccessTest {
         assertTrue(ann.allows(Operation.READ, ResourceKind.TOPIC, "orders"));
     }
 
-    private static AccessRule allow(String topic, boolean prefixed, String principal, Operation operation) {
-        return new AccessRule(
-                new ResourcePattern(ResourceKind.TOPIC, topic, prefixed), principal, "*", operation, true);
+    private static AclEntry allow(String topic, boolean prefixed, String principal, Operation operation) {
+        return new AclEntry(new ResourcePattern(ResourceKind.TOPIC, topic, prefixed), principal, "*", operation, true);
     }
 }

@@ -29,7 +29,7 @@ final class KafkasAuthorizer {
 
     private final Authorizer authorizer;
 
-    KafkasAuthorizer(AccessPolicy policy, List<AccessRule> rules) throws ReflectiveOperationException {
+    KafkasAuthorizer(AccessPolicy policy, List<AclEntry> rules) throws ReflectiveOperationException {
         authorizer = Class.forName(NAME)
                 .asSubclass(Authorizer.class)
                 .getConstructor()
@@ -42,7 +42,7 @@ final class KafkasAuthorizer {
         Method fromBinding = Class.forName("org.apache.kafka.metadata.authorizer.StandardAcl")
                 .getMethod("fromAclBinding", AclBinding.class);
         Map<Uuid, Object> acls = new HashMap<>();
-        for (AccessRule rule : rules) {
+        for (AclEntry rule : rules) {
             acls.put(new Uuid(1, acls.size()), fromBinding.invoke(null, binding(rule)));
         }
         authorizer.getClass().getMethod("loadSnapshot", Map.class).invoke(authorizer, acls);
@@ -68,7 +68,7 @@ final class KafkasAuthorizer {
                 == AuthorizationResult.ALLOWED;
     }
 
-    private static AclBinding binding(AccessRule rule) {
+    private static AclBinding binding(AclEntry rule) {
         ResourcePattern pattern = rule.pattern();
         return new AclBinding(
                 new org.apache.kafka.common.resource.ResourcePattern(

@@ -28,17 +28,17 @@ class RolesTest {
     void whoHasRolesMayWhatSomebodyMayWithAllOfTheirRules(RepetitionInfo repetition) throws Exception {
         Random random = Seeds.random("roles", repetition.getCurrentRepetition());
         Roles roles = new Roles(Map.of("reader", some(random, MEMBERS), "writer", some(random, MEMBERS)));
-        List<AccessRule> rules =
+        List<AclEntry> rules =
                 Stream.generate(() -> rule(random)).limit(12).distinct().toList();
         Caller ann = new Caller("User:ann", "10.0.0.1", random.nextBoolean() ? Set.of("ops") : Set.of());
 
         Set<String> all = namesOf(ann, roles);
-        List<AccessRule> own = rules.stream()
+        List<AclEntry> own = rules.stream()
                 .map(rule -> all.contains(rule.principal()) ? forPrincipal(rule, "User:ann") : rule)
                 .distinct()
                 .toList();
         KafkasAuthorizer kafka = new KafkasAuthorizer(STRICT, own);
-        RuledAccess access = new RuledAccess(STRICT, index(rules, roles), ann);
+        AclAccess access = new AclAccess(STRICT, index(rules, roles), ann);
 
         for (ResourceKind kind : List.of(ResourceKind.TOPIC, ResourceKind.GROUP)) {
             for (Operation operation : List.of(Operation.READ, Operation.WRITE, Operation.DESCRIBE, Operation.DELETE)) {
@@ -72,8 +72,8 @@ class RolesTest {
         return chosen.isEmpty() ? Set.of("User:bob") : chosen;
     }
 
-    private static AccessRule rule(Random random) {
-        return new AccessRule(
+    private static AclEntry rule(Random random) {
+        return new AclEntry(
                 new ResourcePattern(
                         random.nextInt(4) == 0 ? ResourceKind.GROUP : ResourceKind.TOPIC,
                         NAMES.get(random.nextInt(NAMES.size())),
@@ -84,12 +84,12 @@ class RolesTest {
                 random.nextInt(3) > 0);
     }
 
-    private static AccessRule forPrincipal(AccessRule rule, String principal) {
-        return new AccessRule(rule.pattern(), principal, rule.host(), rule.operation(), rule.allows());
+    private static AclEntry forPrincipal(AclEntry rule, String principal) {
+        return new AclEntry(rule.pattern(), principal, rule.host(), rule.operation(), rule.allows());
     }
 
-    private static AccessRules index(List<AccessRule> rules, Roles roles) {
-        return new AccessRules(rules.stream().collect(Collectors.groupingBy(AccessRule::pattern)), roles);
+    private static AclSet index(List<AclEntry> rules, Roles roles) {
+        return new AclSet(rules.stream().collect(Collectors.groupingBy(AclEntry::pattern)), roles);
     }
 
     @Test
@@ -108,7 +108,7 @@ class RolesTest {
 
     @Test
     void superUsersMayBeARole() {
-        RuledAccess ann = new RuledAccess(
+        AclAccess ann = new AclAccess(
                 STRICT,
                 index(List.of(), new Roles(Map.of("chief", Set.of("User:ann")))),
                 new Caller("User:ann", "10.0.0.1"));
@@ -139,8 +139,8 @@ class RolesTest {
             """)
     void namesWhatIsWrongWithAMember(
             String role, String member, String host, Operation operation, boolean allows, String reason) {
-        AccessRule rule =
-                new AccessRule(new ResourcePattern(ResourceKind.USER, role, false), member, host, operation, allows);
+        AclEntry rule =
+                new AclEntry(new ResourcePattern(ResourceKind.USER, role, false), member, host, operation, allows);
 
         assertThat(RoleMember.complaint(rule))
                 .hasValueSatisfying(why -> assertThat(why).contains(reason));

@@ -31,7 +31,7 @@ class LoginExchangeTest {
     private Users users = Users.NONE.withSecret("shared");
 
     private UserDirectory directory() {
-        return new KnownUsers(() -> users, Map.of("config", Secret.of("in config")));
+        return new ListenerUserDirectory(() -> users, Map.of("config", Secret.of("in config")));
     }
 
     private void know(String user, ScramMechanism mechanism, int rounds) {

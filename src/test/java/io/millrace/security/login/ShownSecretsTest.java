@@ -41,7 +41,7 @@ class ShownSecretsTest {
                 .with("ssl.keystore.key", identity.keyPem())
                 .with("ssl.keystore.certificate.chain", identity.certificatesPem());
         Listener listener = new Listener("SSL", "127.0.0.1", 0);
-        KnownUsers directory = new KnownUsers(() -> users, Map.of("bob", Secret.of(MARK)));
+        ListenerUserDirectory directory = new ListenerUserDirectory(() -> users, Map.of("bob", Secret.of(MARK)));
         SessionTokens sessions = new SessionTokens(directory, new ManualClock(0));
         Optional<Secret> token = sessions.issue("ann");
 

@@ -34,8 +34,9 @@ class BearerExchangeTest {
     private static final Mint MINT = Mint.named("k1");
 
     private final ManualClock clock = new ManualClock(Mint.NOW_S * 1000);
-    private final TokenCheck check = new TokenCheck(
-            new TokenRules(List.of(Mint.AUDIENCE), Optional.of(Mint.ISSUER), 0, "sub", "scope", "groups"), clock);
+    private final TokenValidator check = new TokenValidator(
+            new TokenRequirements(List.of(Mint.AUDIENCE), Optional.of(Mint.ISSUER), 0, "sub", "scope", "groups"),
+            clock);
     private KeySet keys = MINT.keys();
     private final BearerExchange exchange = new BearerExchange(check, () -> keys, clock);
 

@@ -36,8 +36,8 @@ class KafkasTokenRulesTest {
         boolean anyIssuer = random.nextBoolean();
         BrokerJwtValidator kafkas =
                 kafkas(directory, anyAudience ? List.of() : List.of(Mint.AUDIENCE), anyIssuer ? "" : Mint.ISSUER);
-        TokenCheck ours = new TokenCheck(
-                new TokenRules(
+        TokenValidator ours = new TokenValidator(
+                new TokenRequirements(
                         anyAudience ? List.of() : List.of(Mint.AUDIENCE),
                         anyIssuer ? Optional.empty() : Optional.of(Mint.ISSUER),
                         30,
@@ -55,10 +55,10 @@ class KafkasTokenRulesTest {
                 expected = "refused";
             }
 
-            TokenVerdict verdict = ours.of(MINT.sign(claims), MINT.keys());
+            TokenValidationResult verdict = ours.of(MINT.sign(claims), MINT.keys());
 
             assertThat(
-                            verdict instanceof TokenVerdict.Accepted accepted
+                            verdict instanceof TokenValidationResult.Accepted accepted
                                     ? accepted.owner().name()
                                     : "refused")
                     .as(claims.toJson() + " " + verdict)

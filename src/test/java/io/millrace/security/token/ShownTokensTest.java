@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.common.Secret;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.PortConfig;
-import io.millrace.security.login.GuestSessions;
 import io.millrace.security.login.LoginStep;
+import io.millrace.security.login.OidcSessions;
 import io.millrace.security.login.Users;
 import io.millrace.testkit.ManualClock;
 import io.millrace.testkit.Mint;
@@ -43,13 +43,13 @@ class ShownTokensTest {
                         .with("oauth.console.client.secret", MARK)
                         .with("oauth.truststore.password", MARK),
                 "");
-        Optional<IssuerSettings> settings = IssuerSettings.of(port);
-        TokenCheck check = new TokenCheck(settings.orElseThrow().rules(), clock);
+        Optional<IdentityProviderConfig> settings = IdentityProviderConfig.of(port);
+        TokenValidator check = new TokenValidator(settings.orElseThrow().rules(), clock);
         BearerExchange exchange = new BearerExchange(check, mint::keys, clock);
-        RememberedTokens known = new RememberedTokens(clock);
+        ValidatedTokenCache known = new ValidatedTokenCache(clock);
         known.add(tokens.get(0), new TokenOwner("ann", Set.of(), "", 0), mint.keys());
-        GuestSessions sessions = new GuestSessions(() -> Users.NONE.withSecret(MARK), clock);
-        Optional<Secret> session = sessions.issue(new GuestSessions.Guest("ann", Set.of(), 0));
+        OidcSessions sessions = new OidcSessions(() -> Users.NONE.withSecret(MARK), clock);
+        Optional<Secret> session = sessions.issue(new OidcSessions.Guest("ann", Set.of(), 0));
         LoginAttempt attempt = LoginAttempt.begin();
         Stream<Object> judged = tokens.stream().map(token -> check.of(token, mint.keys()));
         Stream<LoginStep> answered = tokens.stream()
@@ -67,7 +67,7 @@ class ShownTokensTest {
                         answered,
                         Stream.of(
                                 settings,
-                                SignInSettings.of(port, settings),
+                                OidcLoginConfig.of(port, settings),
                                 check,
                                 exchange,
                                 known,

@@ -6,8 +6,8 @@ import static io.millrace.testkit.HostedNode.ref;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TimestampOffset;
 import io.millrace.common.TopicId;
 import io.millrace.service.data.FetchCommand.PartitionRead;
@@ -184,10 +184,10 @@ class HostedFetchServiceTest {
                 .extracting(outcome ->
                         ((Outcome.Refused<FetchedPartition>) outcome).refusal().reason())
                 .containsExactly(
-                        Refusal.Reason.OFFSET_OUT_OF_RANGE,
-                        Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION,
-                        Refusal.Reason.UNKNOWN_TOPIC_ID,
-                        Refusal.Reason.UNKNOWN_LEADER_EPOCH);
+                        OperationError.Reason.OFFSET_OUT_OF_RANGE,
+                        OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                        OperationError.Reason.UNKNOWN_TOPIC_ID,
+                        OperationError.Reason.UNKNOWN_LEADER_EPOCH);
     }
 
     @Test
@@ -204,7 +204,7 @@ class HostedFetchServiceTest {
         assertThat(((Outcome.Refused<FetchedPartition>) await(parked).get(0))
                         .refusal()
                         .reason())
-                .isEqualTo(Refusal.Reason.FENCED_LEADER_EPOCH);
+                .isEqualTo(OperationError.Reason.FENCED_LEADER_EPOCH);
     }
 
     @Test
@@ -246,14 +246,14 @@ class HostedFetchServiceTest {
         FetchedPartition behind = only(await(node.fetch(topic, 1, LONG_MS, 2)));
 
         assertThat(before.records().sizeBytes()).isEqualTo(oneBatch);
-        assertThat(refusal(damaged).reason()).isEqualTo(Refusal.Reason.CORRUPT_MESSAGE);
+        assertThat(refusal(damaged).reason()).isEqualTo(OperationError.Reason.CORRUPT_MESSAGE);
         assertThat(refusal(damaged).message()).contains("orders-0", "offset 1", "00000000000000000000.log");
         assertThat(behind.records().sizeBytes()).isEqualTo(oneBatch);
         before.records().close();
         behind.records().close();
     }
 
-    private static Refusal refusal(Outcome<FetchedPartition> outcome) {
+    private static OperationError refusal(Outcome<FetchedPartition> outcome) {
         return ((Outcome.Refused<FetchedPartition>) outcome).refusal();
     }
 
@@ -275,7 +275,7 @@ class HostedFetchServiceTest {
         assertThat(((Outcome.Refused<FetchedPartition>) await(parked).get(0))
                         .refusal()
                         .reason())
-                .isEqualTo(Refusal.Reason.UNKNOWN_TOPIC_ID);
+                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_ID);
     }
 
     @Test
@@ -326,7 +326,7 @@ class HostedFetchServiceTest {
         assertThat(((Outcome.Refused<Long>) await(node.offsets.deleteRecords(ref(topic, 0), 3, 15_000)))
                         .refusal()
                         .reason())
-                .isEqualTo(Refusal.Reason.OFFSET_OUT_OF_RANGE);
+                .isEqualTo(OperationError.Reason.OFFSET_OUT_OF_RANGE);
         assertThat(value(await(node.offsets.deleteRecords(ref(topic, 0), -1, 15_000))))
                 .isEqualTo(2);
         assertThat(offset(new OffsetQuery.Earliest())).isEqualTo(2);
@@ -338,7 +338,8 @@ class HostedFetchServiceTest {
 
         Outcome<Long> deleted = await(node.offsets.deleteRecords(ref(compacted, 0), 0, 15_000));
 
-        assertThat(((Outcome.Refused<Long>) deleted).refusal().reason()).isEqualTo(Refusal.Reason.POLICY_VIOLATION);
+        assertThat(((Outcome.Refused<Long>) deleted).refusal().reason())
+                .isEqualTo(OperationError.Reason.POLICY_VIOLATION);
     }
 
     @Test

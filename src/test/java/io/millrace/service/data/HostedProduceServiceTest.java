@@ -5,8 +5,8 @@ import static io.millrace.testkit.HostedNode.batch;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.TopicId;
 import io.millrace.record.RecordBatchBuilder;
 import io.millrace.testkit.GatedDisk;
@@ -108,7 +108,7 @@ class HostedProduceServiceTest {
         disk.letForcesThrough();
 
         assertThat(answeredBeforeForce).isFalse();
-        assertThat(reason(await(again))).isEqualTo(Refusal.Reason.DUPLICATE_SEQUENCE);
+        assertThat(reason(await(again))).isEqualTo(OperationError.Reason.DUPLICATE_SEQUENCE);
         assertThat(node.appended(topic, 0).baseOffset()).isEqualTo(8);
     }
 
@@ -147,7 +147,8 @@ class HostedProduceServiceTest {
         assertThat(value(whereOneIsEnough).baseOffset()).isZero();
         assertThat(value(await(none)).baseOffset()).isZero();
         assertThat(value(await(leader)).baseOffset()).isEqualTo(1);
-        assertThat(reason(await(node.append(safe, 0, 2, PATIENT_MS)))).isEqualTo(Refusal.Reason.INVALID_REQUIRED_ACKS);
+        assertThat(reason(await(node.append(safe, 0, 2, PATIENT_MS))))
+                .isEqualTo(OperationError.Reason.INVALID_REQUIRED_ACKS);
     }
 
     @Test
@@ -157,7 +158,7 @@ class HostedProduceServiceTest {
 
         Outcome<AppendReply> reply = await(node.append(topic, 0, ALL, 50));
 
-        assertThat(reason(reply)).isEqualTo(Refusal.Reason.TIMED_OUT);
+        assertThat(reason(reply)).isEqualTo(OperationError.Reason.TIMED_OUT);
     }
 
     @Test
@@ -166,7 +167,7 @@ class HostedProduceServiceTest {
 
         Outcome<AppendReply> reply = await(node.append(topic, 0, ALL, PATIENT_MS));
 
-        assertThat(reason(reply)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(reason(reply)).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         assertThat(value(await(node.append(topic, 0, 1, PATIENT_MS))).baseOffset())
                 .isZero();
     }
@@ -175,18 +176,18 @@ class HostedProduceServiceTest {
     void batchesBehindOneThatWasTurnedAwayComeAgainAndAreNotOutOfOrder() {
         TopicId topic = node.createTopicWithoutFollower("orders", Map.of("min.insync.replicas", "2"));
         value(await(node.append(topic, 0, ofProducer(0), 1, PATIENT_MS)));
-        assertThat(refusal(topic, 1, ALL)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(refusal(topic, 1, ALL)).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
 
         // With acks=1 the partition takes batches, as it does once a follower is back.
-        assertThat(refusal(topic, 2, 1)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
-        assertThat(refusal(topic, 3, 1)).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(refusal(topic, 2, 1)).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(refusal(topic, 3, 1)).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         for (int sequence = 1; sequence <= 3; sequence++) {
             assertThat(value(await(node.append(topic, 0, ofProducer(sequence), 1, PATIENT_MS)))
                             .baseOffset())
                     .isEqualTo(sequence);
         }
 
-        assertThat(refusal(topic, 5, 1)).as("a gap of its own").isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(refusal(topic, 5, 1)).as("a gap of its own").isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
@@ -196,11 +197,11 @@ class HostedProduceServiceTest {
         refusal(topic, 1, ALL);
 
         assertThat(Stream.generate(() -> refusal(topic, 2, 1)).limit(20))
-                .startsWith(Refusal.Reason.NOT_ENOUGH_REPLICAS)
-                .endsWith(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+                .startsWith(OperationError.Reason.NOT_ENOUGH_REPLICAS)
+                .endsWith(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
-    private Refusal.@Nullable Reason refusal(TopicId topic, int sequence, int acks) {
+    private OperationError.@Nullable Reason refusal(TopicId topic, int sequence, int acks) {
         return reason(await(node.append(topic, 0, ofProducer(sequence), acks, PATIENT_MS)));
     }
 
@@ -208,11 +209,12 @@ class HostedProduceServiceTest {
     void refusesUnknownAcksTopicsAndPartitions() {
         TopicId topic = node.createTopic("orders", 1, Map.of());
 
-        assertThat(reason(await(node.append(topic, 0, 2, PATIENT_MS)))).isEqualTo(Refusal.Reason.INVALID_REQUIRED_ACKS);
+        assertThat(reason(await(node.append(topic, 0, 2, PATIENT_MS))))
+                .isEqualTo(OperationError.Reason.INVALID_REQUIRED_ACKS);
         assertThat(reason(await(node.append(topic, 1, 1, PATIENT_MS))))
-                .isEqualTo(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION);
+                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
         assertThat(reason(await(node.append(new TopicId(9, 9), 0, 1, PATIENT_MS))))
-                .isEqualTo(Refusal.Reason.UNKNOWN_TOPIC_ID);
+                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_ID);
     }
 
     @Test
@@ -228,7 +230,9 @@ class HostedProduceServiceTest {
 
         assertThat(replies.stream().map(HostedProduceServiceTest::reason))
                 .containsExactly(
-                        Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION, null, Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION);
+                        OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                        null,
+                        OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     @Test
@@ -240,7 +244,7 @@ class HostedProduceServiceTest {
 
         disk.repair();
 
-        assertThat(reason(refused)).isEqualTo(Refusal.Reason.STORAGE_ERROR);
+        assertThat(reason(refused)).isEqualTo(OperationError.Reason.STORAGE_ERROR);
         assertThat(node.appended(topic, 0).baseOffset()).isEqualTo(1);
         assertThat(node.appended(topic, 1).baseOffset()).isZero();
     }
@@ -260,7 +264,7 @@ class HostedProduceServiceTest {
         disk.repair();
         AppendReply next = node.appended(topic, 0);
 
-        assertThat(reason(refused)).isEqualTo(Refusal.Reason.STORAGE_ERROR);
+        assertThat(reason(refused)).isEqualTo(OperationError.Reason.STORAGE_ERROR);
         assertThat(visible).isZero();
         assertThat(next.baseOffset()).isEqualTo(1);
         assertThat(node.directory
@@ -279,7 +283,7 @@ class HostedProduceServiceTest {
 
         Outcome<AppendReply> refused = await(node.append(topic, 0, ALL, PATIENT_MS));
 
-        assertThat(reason(refused)).isEqualTo(Refusal.Reason.STORAGE_ERROR);
+        assertThat(reason(refused)).isEqualTo(OperationError.Reason.STORAGE_ERROR);
         disk.repair();
         assertThat(node.appended(topic, 0).baseOffset()).isEqualTo(1);
     }
@@ -297,7 +301,8 @@ class HostedProduceServiceTest {
 
         assertThat(await(parked)).isNotNull();
         assertThat(await(alsoParked)).isNotNull();
-        assertThat(reason(await(node.append(topic, 0, ALL, PATIENT_MS)))).isEqualTo(Refusal.Reason.UNKNOWN_TOPIC_ID);
+        assertThat(reason(await(node.append(topic, 0, ALL, PATIENT_MS))))
+                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_ID);
     }
 
     @Test
@@ -356,7 +361,7 @@ class HostedProduceServiceTest {
         assertThat(node.appended(topic, 0).baseOffset()).isEqualTo(1);
     }
 
-    private static Refusal.@Nullable Reason reason(Outcome<AppendReply> outcome) {
+    private static OperationError.@Nullable Reason reason(Outcome<AppendReply> outcome) {
         return outcome instanceof Outcome.Refused<AppendReply> refused
                 ? refused.refusal().reason()
                 : null;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterState;
 import io.millrace.common.ActiveProducer;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.testkit.ReplicatedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class HostedProducerStateServiceTest {
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
         assertThat(((Outcome.Refused<?>) outcome).refusal().reason())
-                .isEqualTo(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION);
+                .isEqualTo(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     private Outcome<List<ActiveProducer>> producersAtFollower(int partition) {

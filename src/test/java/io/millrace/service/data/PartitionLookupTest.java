@@ -2,8 +2,8 @@ package io.millrace.service.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -34,10 +34,10 @@ class PartitionLookupTest {
             TopicId topic = node.register("orders", new TopicId(1, 1), 1, TERM, Map.of());
             HostedPartition partition = node.directory.find(topic, 0).orElseThrow();
 
-            Optional<Refusal> refusal =
+            Optional<OperationError> refusal =
                     PartitionLookup.refusal(partition, closedFor(partition.snapshot(), closed), clientsEpoch);
 
-            assertThat(refusal.map(Refusal::reason)).contains(expected);
+            assertThat(refusal.map(OperationError::reason)).contains(expected);
         }
     }
 
@@ -49,6 +49,6 @@ class PartitionLookupTest {
                 open.highWatermark(),
                 open.lastStable(),
                 open.logEnd(),
-                Optional.of(new Refusal(reason, "not here")));
+                Optional.of(new OperationError(reason, "not here")));
     }
 }

@@ -2,9 +2,9 @@ package io.millrace.service.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.service.data.FetchCommand.PartitionRead;
 import io.millrace.testkit.ReplicatedNodes;
 import java.io.IOException;
@@ -23,7 +23,7 @@ class SeparatedFetchTest {
         try (ReplicatedNodes nodes = new ReplicatedNodes(dir, 3, 1, Map.of(), Map.of())) {
             Reason usual = refusal(nodes);
 
-            nodes.node(1).separated(Optional.of(new Refusal(Reason.SEPARATED, "cut off")));
+            nodes.node(1).separated(Optional.of(new OperationError(Reason.SEPARATED, "cut off")));
 
             assertThat(usual).isEqualTo(Reason.OFFSET_OUT_OF_RANGE);
             assertThat(refusal(nodes)).isEqualTo(Reason.SEPARATED);

@@ -3,8 +3,8 @@ package io.millrace.service.data;
 import static io.millrace.testkit.HostedNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
@@ -137,9 +137,9 @@ class TransactionalProduceTest {
         before.answer(Optional.empty());
         FakeVerification.Held after = node.transactions.take();
         assertThat(waiting.isComplete()).isFalse();
-        after.answer(Optional.of(new Refusal(Refusal.Reason.INVALID_TXN_STATE, "it is over")));
+        after.answer(Optional.of(new OperationError(OperationError.Reason.INVALID_TXN_STATE, "it is over")));
 
-        assertThat(reason(await(waiting))).isEqualTo(Refusal.Reason.INVALID_TXN_STATE);
+        assertThat(reason(await(waiting))).isEqualTo(OperationError.Reason.INVALID_TXN_STATE);
     }
 
     @Test
@@ -148,10 +148,12 @@ class TransactionalProduceTest {
         Future<Outcome<AppendReply>> first = append(VERIFYING, 0, 0);
         Future<Outcome<AppendReply>> second = append(VERIFYING, 0, 1);
 
-        node.transactions.take().answer(Optional.of(new Refusal(Refusal.Reason.NOT_COORDINATOR, "it moved")));
+        node.transactions
+                .take()
+                .answer(Optional.of(new OperationError(OperationError.Reason.NOT_COORDINATOR, "it moved")));
 
-        assertThat(reason(await(first))).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
-        assertThat(reason(await(second))).isEqualTo(Refusal.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(reason(await(first))).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
+        assertThat(reason(await(second))).isEqualTo(OperationError.Reason.NOT_ENOUGH_REPLICAS);
         assertThat(snapshot().logEnd().offset()).isZero();
     }
 
@@ -159,32 +161,37 @@ class TransactionalProduceTest {
     void takesNoLaterBatchBeforeTheFirstOfAProducerItDoesNotKnow() throws Exception {
         node.transactions.hold();
         Future<Outcome<AppendReply>> first = append(VERIFYING, 0, 5);
-        node.transactions.take().answer(Optional.of(new Refusal(Refusal.Reason.NOT_COORDINATOR, "it moved")));
+        node.transactions
+                .take()
+                .answer(Optional.of(new OperationError(OperationError.Reason.NOT_COORDINATOR, "it moved")));
         await(first);
 
         Outcome<AppendReply> later = await(append(VERIFYING, 0, 6));
         Outcome<AppendReply> laterOfTwo = await(append(ADDING, 0, 6));
 
-        assertThat(reason(later)).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
-        assertThat(reason(laterOfTwo)).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(later)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(laterOfTwo)).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
     void refusesTransactionalRecordsWithoutATransaction() {
         Outcome<AppendReply> outcome = await(node.append(orders, 0, batch(0, 0), -1, 10_000));
 
-        assertThat(reason(outcome)).isEqualTo(Refusal.Reason.INVALID_TXN_STATE);
+        assertThat(reason(outcome)).isEqualTo(OperationError.Reason.INVALID_TXN_STATE);
     }
 
     @Test
     void saysWhichMarkersCouldNotBeWritten() {
         List<TopicPartition> partitions = List.of(ORDERS, new TopicPartition("orders", 7), new TopicPartition("no", 0));
 
-        List<Optional<Refusal>> written = await(markers.write(marker(1, true).withPartitions(partitions)));
+        List<Optional<OperationError>> written =
+                await(markers.write(marker(1, true).withPartitions(partitions)));
 
         assertThat(written.get(0)).isEmpty();
-        assertThat(written.get(1).map(Refusal::reason)).contains(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION);
-        assertThat(written.get(2).map(Refusal::reason)).contains(Refusal.Reason.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(written.get(1).map(OperationError::reason))
+                .contains(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
+        assertThat(written.get(2).map(OperationError::reason))
+                .contains(OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     private PartitionSnapshot snapshot() {
@@ -214,7 +221,7 @@ class TransactionalProduceTest {
                 .build();
     }
 
-    private static Refusal.@Nullable Reason reason(Outcome<AppendReply> outcome) {
+    private static OperationError.@Nullable Reason reason(Outcome<AppendReply> outcome) {
         return outcome instanceof Outcome.Refused<AppendReply> refused
                 ? refused.refusal().reason()
                 : null;

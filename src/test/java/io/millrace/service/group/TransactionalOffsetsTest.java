@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
 import io.millrace.cluster.InternalTopics;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
@@ -23,7 +23,7 @@ import io.millrace.coordinator.group.event.GroupEventCodec;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import io.millrace.coordinator.group.shared.ShareTimings;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.runtime.CoordinatorHosting;
 import io.millrace.coordinator.runtime.CoordinatorKind;
 import io.millrace.partition.HostedPartition;
@@ -75,7 +75,7 @@ class TransactionalOffsetsTest {
                         GroupSettings.DEFAULTS,
                         ConsumerTimings.same(45_000, 5_000),
                         ShareTimings.same(45_000, 5_000, 0),
-                        groupId -> StreamsRules.DEFAULTS,
+                        groupId -> StreamsGroupConfig.DEFAULTS,
                         new ImageTopicCatalog(),
                         new Random(1),
                         TestHeap.unlimited()),
@@ -138,7 +138,7 @@ class TransactionalOffsetsTest {
                 .toList();
         commits.forEach(commit -> value(await(commit)));
 
-        List<Future<List<Optional<Refusal>>>> ends = IntStream.range(0, PRODUCERS)
+        List<Future<List<Optional<OperationError>>>> ends = IntStream.range(0, PRODUCERS)
                 .mapToObj(producer -> markers.write(marker(producer, 1, true)))
                 .toList();
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.ClusterState;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Command;
 import io.millrace.coordinator.runtime.ServingShard;
@@ -64,12 +64,12 @@ class TransactionEffectsTest {
         }
     };
 
-    private Future<List<Optional<Refusal>>> write(TransactionMarker marker) {
+    private Future<List<Optional<OperationError>>> write(TransactionMarker marker) {
         assertThat(marker.coordinatorEpoch()).isEqualTo(4);
         rounds.add(marker.partitions());
         return Future.succeededFuture(marker.partitions().stream()
-                .map(partition ->
-                        Optional.ofNullable(refused.get(partition)).map(reason -> new Refusal(reason, "scripted")))
+                .map(partition -> Optional.ofNullable(refused.get(partition))
+                        .map(reason -> new OperationError(reason, "scripted")))
                 .toList());
     }
 

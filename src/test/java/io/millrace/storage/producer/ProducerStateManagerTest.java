@@ -2,7 +2,7 @@ package io.millrace.storage.producer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import io.millrace.common.memory.HeapBudget;
 import io.millrace.common.memory.HeapUse;
@@ -54,7 +54,7 @@ class ProducerStateManagerTest {
         for (int sequence = 10; sequence < 60; sequence += 10) {
             assertThat(check(0, sequence, 10)).isEqualTo(new ProducerVerdict.Duplicate(sequence, sequence + 9, 500));
         }
-        assertThat(reason(check(0, 50, 9))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(0, 50, 9))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
@@ -66,10 +66,10 @@ class ProducerStateManagerTest {
 
         assertThat(check(0, 100, 10)).isEqualTo(new ProducerVerdict.Forgotten(50));
         assertThat(check(0, 130, 20)).isEqualTo(new ProducerVerdict.Forgotten(50));
-        assertThat(reason(check(0, 90, 10))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
-        assertThat(reason(check(0, 95, 10))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
-        assertThat(reason(check(0, 145, 10))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
-        assertThat(reason(check(0, 210, 10))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(0, 90, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(0, 95, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(0, 145, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(0, 210, 10))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
@@ -80,7 +80,7 @@ class ProducerStateManagerTest {
         }
 
         assertThat(check(0, Integer.MAX_VALUE - 4, 5)).isEqualTo(new ProducerVerdict.Forgotten(6));
-        assertThat(reason(check(0, Integer.MAX_VALUE - 9, 5))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(0, Integer.MAX_VALUE - 9, 5))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
@@ -88,10 +88,10 @@ class ProducerStateManagerTest {
         append(3, 0, 10);
 
         assertThat(check(3, 10, 1)).isEqualTo(ProducerVerdict.ACCEPTED);
-        assertThat(reason(check(3, 11, 1))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
-        assertThat(reason(check(2, 10, 1))).isEqualTo(Refusal.Reason.INVALID_PRODUCER_EPOCH);
+        assertThat(reason(check(3, 11, 1))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(2, 10, 1))).isEqualTo(OperationError.Reason.INVALID_PRODUCER_EPOCH);
         assertThat(check(4, 0, 1)).isEqualTo(ProducerVerdict.ACCEPTED);
-        assertThat(reason(check(4, 10, 1))).isEqualTo(Refusal.Reason.OUT_OF_ORDER_SEQUENCE);
+        assertThat(reason(check(4, 10, 1))).isEqualTo(OperationError.Reason.OUT_OF_ORDER_SEQUENCE);
     }
 
     @Test
@@ -134,11 +134,11 @@ class ProducerStateManagerTest {
     void refusesPlainWritesInsideTransactionAndOldCoordinators() throws Exception {
         appendTransactional(PRODUCER, 0);
 
-        assertThat(reason(check(0, 1, 1))).isEqualTo(Refusal.Reason.INVALID_TXN_STATE);
+        assertThat(reason(check(0, 1, 1))).isEqualTo(OperationError.Reason.INVALID_TXN_STATE);
         end(PRODUCER, ControlRecord.Type.COMMIT);
         RecordBatch stale = marker(PRODUCER, ControlRecord.Type.COMMIT, 6);
         assertThat(reason(states.check(stale, AppendOrigin.COORDINATOR)))
-                .isEqualTo(Refusal.Reason.TRANSACTION_COORDINATOR_FENCED);
+                .isEqualTo(OperationError.Reason.TRANSACTION_COORDINATOR_FENCED);
     }
 
     @Test
@@ -333,7 +333,7 @@ class ProducerStateManagerTest {
         return completed;
     }
 
-    private static Refusal.@Nullable Reason reason(ProducerVerdict verdict) {
+    private static OperationError.@Nullable Reason reason(ProducerVerdict verdict) {
         return verdict instanceof ProducerVerdict.Refused refused
                 ? refused.refusal().reason()
                 : null;

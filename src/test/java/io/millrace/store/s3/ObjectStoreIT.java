@@ -151,7 +151,7 @@ class ObjectStoreIT {
                 PART_BYTES,
                 8,
                 4,
-                Pace.FREE,
+                TransferThrottle.FREE,
                 Optional.empty());
     }
 }

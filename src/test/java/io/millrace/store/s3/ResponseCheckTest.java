@@ -185,7 +185,7 @@ class ResponseCheckTest {
                         StoreSettings.PART_BYTES,
                         1,
                         attempts,
-                        Pace.FREE,
+                        TransferThrottle.FREE,
                         Optional.empty()),
                 SystemClock.INSTANCE);
     }

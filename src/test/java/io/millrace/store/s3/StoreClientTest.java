@@ -70,9 +70,9 @@ class StoreClientTest {
         byte[] first = new byte[SIZE_BYTES];
         byte[] second = new byte[SIZE_BYTES];
 
-        get(client, key, Intake.into(first, SIZE_BYTES, 100));
-        StoreAnswer refusal = get(client, "missing", Intake.into(second, SIZE_BYTES, 100));
-        StoreAnswer buffered = get(client, key, Intake.buffer(10, SIZE_BYTES));
+        get(client, key, ResponseBodySink.into(first, SIZE_BYTES, 100));
+        StoreResponse refusal = get(client, "missing", ResponseBodySink.into(second, SIZE_BYTES, 100));
+        StoreResponse buffered = get(client, key, ResponseBodySink.buffer(10, SIZE_BYTES));
 
         assertThat(first).isEqualTo(object);
         assertThat(refusal.body()).hasToString("no such key");
@@ -84,32 +84,35 @@ class StoreClientTest {
     void refusesAnAnswerThatHasOneByteTooMany() throws TimeoutException {
         StoreClient client = client(PATIENCE_MS);
 
-        assertThatThrownBy(() -> get(client, "whole", Intake.into(new byte[SIZE_BYTES], SIZE_BYTES - 1, 100)))
+        assertThatThrownBy(() -> get(client, "whole", ResponseBodySink.into(new byte[SIZE_BYTES], SIZE_BYTES - 1, 100)))
                 .hasMessageContaining("exceeds 1048575 bytes");
-        assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
+        assertThat(get(client, "missing", ResponseBodySink.buffer(0, 100)).status())
+                .isEqualTo(404);
     }
 
     @Test
     void givesUpAConnectionThatFallsSilentInTheMiddleOfAnAnswer() throws TimeoutException {
         StoreClient client = client(3_000);
 
-        assertThatThrownBy(() -> get(client, "stalled", Intake.buffer(0, SIZE_BYTES)))
+        assertThatThrownBy(() -> get(client, "stalled", ResponseBodySink.buffer(0, SIZE_BYTES)))
                 .isInstanceOf(HttpClosedException.class);
-        assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
+        assertThat(get(client, "missing", ResponseBodySink.buffer(0, 100)).status())
+                .isEqualTo(404);
     }
 
     @Test
     void givesUpAnAnswerThatTricklesAndItsConnection() throws TimeoutException {
         StoreClient client = client(2_000);
 
-        assertThatThrownBy(() -> get(client, "trickling", Intake.buffer(0, SIZE_BYTES)))
+        assertThatThrownBy(() -> get(client, "trickling", ResponseBodySink.buffer(0, SIZE_BYTES)))
                 .isInstanceOfAny(TimeoutException.class, HttpClosedException.class);
-        assertThat(get(client, "missing", Intake.buffer(0, 100)).status()).isEqualTo(404);
+        assertThat(get(client, "missing", ResponseBodySink.buffer(0, 100)).status())
+                .isEqualTo(404);
     }
 
     @Test
     void waitsForTheAnswerBehindInterimOnes() throws TimeoutException {
-        StoreAnswer answer = get(client(PATIENCE_MS), "announced", Intake.buffer(0, 100));
+        StoreResponse answer = get(client(PATIENCE_MS), "announced", ResponseBodySink.buffer(0, 100));
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).hasToString("here");
@@ -119,11 +122,11 @@ class StoreClientTest {
     void leavesTheCollectorLessThanOneCopyOfWhatItReads() throws TimeoutException {
         StoreClient client = client(PATIENCE_MS);
         byte[] lent = new byte[SIZE_BYTES];
-        get(client, "whole", Intake.into(lent, SIZE_BYTES, 100));
+        get(client, "whole", ResponseBodySink.into(lent, SIZE_BYTES, 100));
         long beforeBytes = allocatedBytes();
 
         for (int read = 0; read < 20; read++) {
-            get(client, "whole", Intake.into(lent, SIZE_BYTES, 100));
+            get(client, "whole", ResponseBodySink.into(lent, SIZE_BYTES, 100));
         }
 
         assertThat(allocatedBytes() - beforeBytes).isLessThan(20L * SIZE_BYTES);
@@ -166,9 +169,10 @@ class StoreClientTest {
         assertThat(put(client, "echo", file, 3).body()).hasToString("\0\0\0tail");
     }
 
-    private StoreAnswer put(StoreClient client, String key, Path file, int length) throws TimeoutException {
+    private StoreResponse put(StoreClient client, String key, Path file, int length) throws TimeoutException {
         ObjectBody body = new ObjectBody(file, 7, length, Buffer.buffer("tail"), List.of());
-        return onNode(() -> client.send(StoreRequest.of(HttpMethod.PUT, key), body, Intake.buffer(0, 3 * SIZE_BYTES)));
+        return onNode(() ->
+                client.send(StoreRequest.of(HttpMethod.PUT, key), body, ResponseBodySink.buffer(0, 3 * SIZE_BYTES)));
     }
 
     private void answer(HttpServerRequest request) {
@@ -206,13 +210,15 @@ class StoreClientTest {
                 StoreSettings.PART_BYTES,
                 1,
                 1,
-                Pace.FREE,
+                TransferThrottle.FREE,
                 Optional.empty());
         return new StoreClient(nodes, settings, SystemClock.INSTANCE, silenceMs);
     }
 
-    private StoreAnswer get(StoreClient client, String key, Intake intake) throws TimeoutException {
-        return onNode(() -> client.send(StoreRequest.of(HttpMethod.GET, key), ObjectBody.of(Buffer.buffer()), intake));
+    private StoreResponse get(StoreClient client, String key, ResponseBodySink responseBodySink)
+            throws TimeoutException {
+        return onNode(() ->
+                client.send(StoreRequest.of(HttpMethod.GET, key), ObjectBody.of(Buffer.buffer()), responseBodySink));
     }
 
     private long allocatedBytes() throws TimeoutException {

@@ -11,8 +11,8 @@ import io.millrace.cluster.MetadataChange.PartitionsAdded;
 import io.millrace.cluster.MetadataChange.TopicCreated;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.cluster.TopicRegistration;
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
 import io.millrace.common.memory.HeapAccount;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class PartitionAdmission {
      */
     public <T> Outcome<T> admit(ClusterImage image, Outcome<T> decided, Function<T, List<MetadataChange>> changes) {
         return decided.flatMap(value -> rejection(image, changes.apply(value))
-                .<Outcome<T>>map(message -> Outcome.refused(Refusal.Reason.POLICY_VIOLATION, message))
+                .<Outcome<T>>map(message -> Outcome.refused(OperationError.Reason.POLICY_VIOLATION, message))
                 .orElse(decided));
     }
 

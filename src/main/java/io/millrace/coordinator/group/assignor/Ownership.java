@@ -13,8 +13,8 @@ import java.util.Set;
 
 /** Tracks partition ownership while a uniform assignment is computed. Confined to that computation. */
 final class Ownership {
-    private static final Comparator<Load> LEAST_FIRST =
-            Comparator.comparingInt(Load::count).thenComparing(Load::memberId);
+    private static final Comparator<MemberLoad> LEAST_FIRST =
+            Comparator.comparingInt(MemberLoad::count).thenComparing(MemberLoad::memberId);
 
     private final Map<TopicId, Integer> partitionCounts;
     private final Map<TopicId, BitSet> owned = new HashMap<>();
@@ -25,19 +25,19 @@ final class Ownership {
     }
 
     /** Lets a member keep its current partitions that still exist, are still subscribed, and have no other owner. */
-    void keep(Load load) {
-        load.current().byTopic().forEach((topic, partitions) -> {
-            if (load.mayHave(topic)) {
-                partitions.forEach(partition -> take(topic, partition, load));
+    void keep(MemberLoad memberLoad) {
+        memberLoad.current().byTopic().forEach((topic, partitions) -> {
+            if (memberLoad.mayHave(topic)) {
+                partitions.forEach(partition -> take(topic, partition, memberLoad));
             }
         });
     }
 
-    private void take(TopicId topic, int partition, Load load) {
+    private void take(TopicId topic, int partition, MemberLoad memberLoad) {
         BitSet taken = owned.get(topic);
         if (taken != null && partition < partitionCounts.getOrDefault(topic, 0) && !taken.get(partition)) {
             taken.set(partition);
-            load.add(topic, partition);
+            memberLoad.add(topic, partition);
         }
     }
 
@@ -45,19 +45,20 @@ final class Ownership {
      * Assigns each unowned partition to the least loaded member in a rack that has a replica of it. No member gets more
      * than an equal share this way, because balance takes priority over locality.
      */
-    void handOutNearby(Map<TopicId, List<Load>> subscribers, PartitionRacks racks, int memberCount) {
+    void handOutNearby(Map<TopicId, List<MemberLoad>> subscribers, PartitionRacks racks, int memberCount) {
         int total =
                 partitionCounts.values().stream().mapToInt(Integer::intValue).sum();
         int equalShare = total / Math.max(1, memberCount);
         partitionCounts.forEach((topic, count) -> {
-            List<Load> candidates = subscribers.getOrDefault(topic, List.of());
+            List<MemberLoad> candidates = subscribers.getOrDefault(topic, List.of());
             BitSet taken = owned.getOrDefault(topic, new BitSet());
             for (int partition = taken.nextClearBit(0);
                     partition < count;
                     partition = taken.nextClearBit(partition + 1)) {
                 Set<String> near = racks.of(topic, partition);
-                Optional<Load> nearest =
-                        candidates.stream().filter(load -> load.isIn(near)).min(LEAST_FIRST);
+                Optional<MemberLoad> nearest = candidates.stream()
+                        .filter(memberLoad -> memberLoad.isIn(near))
+                        .min(LEAST_FIRST);
                 if (nearest.isPresent() && nearest.get().count() < equalShare) {
                     take(topic, partition, nearest.get());
                 }
@@ -69,7 +70,7 @@ final class Ownership {
      * Assigns each unowned partition to the least loaded subscriber. Topics with few subscribers are the most
      * constrained and go first.
      */
-    void handOut(Map<TopicId, List<Load>> subscribers) {
+    void handOut(Map<TopicId, List<MemberLoad>> subscribers) {
         partitionCounts.keySet().stream()
                 .sorted(Comparator.comparingInt((TopicId topic) ->
                                 subscribers.getOrDefault(topic, List.of()).size())
@@ -77,16 +78,16 @@ final class Ownership {
                 .forEach(topic -> handOut(topic, subscribers.getOrDefault(topic, List.of())));
     }
 
-    private void handOut(TopicId topic, List<Load> candidates) {
+    private void handOut(TopicId topic, List<MemberLoad> candidates) {
         if (candidates.isEmpty()) {
             return;
         }
-        PriorityQueue<Load> leastFirst = new PriorityQueue<>(LEAST_FIRST);
+        PriorityQueue<MemberLoad> leastFirst = new PriorityQueue<>(LEAST_FIRST);
         leastFirst.addAll(candidates);
         BitSet taken = owned.getOrDefault(topic, new BitSet());
         int count = partitionCounts.getOrDefault(topic, 0);
         for (int partition = taken.nextClearBit(0); partition < count; partition = taken.nextClearBit(partition)) {
-            Load least = leastFirst.remove();
+            MemberLoad least = leastFirst.remove();
             take(topic, partition, least);
             leastFirst.add(least);
         }
@@ -96,7 +97,7 @@ final class Ownership {
      * Moves partitions one at a time from the most loaded member to one with at least two fewer. Every move improves
      * the balance.
      */
-    void balance(List<Load> loads, Map<TopicId, List<Load>> subscribers) {
+    void balance(List<MemberLoad> loads, Map<TopicId, List<MemberLoad>> subscribers) {
         long budget =
                 partitionCounts.values().stream().mapToLong(Integer::longValue).sum() * Math.max(1, loads.size());
         while (loads.stream().sorted(LEAST_FIRST.reversed()).anyMatch(from -> moveOne(from, subscribers))) {
@@ -104,12 +105,12 @@ final class Ownership {
         }
     }
 
-    private boolean moveOne(Load from, Map<TopicId, List<Load>> subscribers) {
+    private boolean moveOne(MemberLoad from, Map<TopicId, List<MemberLoad>> subscribers) {
         for (TopicId topic : partitionCounts.keySet()) {
             if (!from.has(topic)) {
                 continue;
             }
-            Optional<Load> least =
+            Optional<MemberLoad> least =
                     subscribers.getOrDefault(topic, List.of()).stream().min(LEAST_FIRST);
             if (least.isPresent() && least.get().count() + 1 < from.count()) {
                 least.get().add(topic, from.removeLast(topic));

@@ -22,21 +22,23 @@ public final class UniformAssignor implements PartitionAssignor {
     @Override
     public Map<String, PartitionSet> assign(
             Collection<Assignee> members, Map<TopicId, Integer> partitionCounts, PartitionRacks racks) {
-        List<Load> loads =
-                members.stream().sorted(Assignee.ORDER).map(Load::new).toList();
-        Map<TopicId, List<Load>> subscribers = new HashMap<>();
+        List<MemberLoad> loads =
+                members.stream().sorted(Assignee.ORDER).map(MemberLoad::new).toList();
+        Map<TopicId, List<MemberLoad>> subscribers = new HashMap<>();
         partitionCounts
                 .keySet()
                 .forEach(topic -> subscribers.put(
                         topic,
-                        loads.stream().filter(load -> load.mayHave(topic)).toList()));
+                        loads.stream()
+                                .filter(memberLoad -> memberLoad.mayHave(topic))
+                                .toList()));
         Ownership ownership = new Ownership(partitionCounts);
         loads.forEach(ownership::keep);
         ownership.handOutNearby(subscribers, racks, loads.size());
         ownership.handOut(subscribers);
         ownership.balance(loads, subscribers);
         Map<String, PartitionSet> targets = new HashMap<>();
-        loads.forEach(load -> targets.put(load.memberId(), load.target()));
+        loads.forEach(memberLoad -> targets.put(memberLoad.memberId(), memberLoad.target()));
         return targets;
     }
 }

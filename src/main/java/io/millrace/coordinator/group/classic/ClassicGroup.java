@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.classic;
 
 import io.millrace.common.Invariants;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -222,12 +222,12 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
+    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
         return Optional.empty(); // The generation check covers all partitions.
     }
 
     @Override
-    public Optional<Refusal> admitCommit(OffsetCommit commit) {
+    public Optional<OperationError> admitCommit(OffsetCommit commit) {
         if (commit.generationId() < 0 && state == GroupState.EMPTY) {
             return Optional.empty();
         }
@@ -241,7 +241,7 @@ public final class ClassicGroup implements Group {
                             Reason.UNKNOWN_MEMBER_ID,
                             "Group " + groupId + " has active members. Only a member can commit offsets for it.");
         }
-        if (ClassicAdmission.ofMember(this, commit.memberId(), commit.groupInstanceId(), commit.generationId())
+        if (ClassicMemberValidator.ofMember(this, commit.memberId(), commit.groupInstanceId(), commit.generationId())
                 instanceof Outcome.Refused<ClassicMember> stranger) {
             return Optional.of(stranger.refusal());
         }
@@ -253,12 +253,12 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public Optional<Refusal> admitFetch(OffsetFetch fetch) {
+    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
         return Optional.empty();
     }
 
     @Override
-    public Optional<Refusal> admitOffsetDelete() {
+    public Optional<OperationError> admitOffsetDelete() {
         if (state == GroupState.EMPTY || protocolType.equals(ConsumerSubscription.PROTOCOL_TYPE)) {
             return Optional.empty();
         }
@@ -268,7 +268,7 @@ public final class ClassicGroup implements Group {
     }
 
     @Override
-    public Optional<Refusal> admitDelete() {
+    public Optional<OperationError> admitDelete() {
         return state == GroupState.EMPTY
                 ? Optional.empty()
                 : refusal(
@@ -298,7 +298,7 @@ public final class ClassicGroup implements Group {
         return List.of(new GroupEvent.ClassicGroupForgotten(groupId));
     }
 
-    private static Optional<Refusal> refusal(Reason reason, String message) {
-        return Optional.of(new Refusal(reason, message));
+    private static Optional<OperationError> refusal(Reason reason, String message) {
+        return Optional.of(new OperationError(reason, message));
     }
 }

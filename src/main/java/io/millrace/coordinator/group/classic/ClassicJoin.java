@@ -1,10 +1,10 @@
 package io.millrace.coordinator.group.classic;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.shared.GroupSettings;
@@ -33,35 +33,39 @@ public final class ClassicJoin {
         this.staticReplacement = new StaticMemberReplacement(rebalance);
     }
 
-    public void join(ClassicGroup group, JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void join(
+            ClassicGroup group,
+            JoinGroup join,
+            ReplyToken<JoinGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         if (!hasRoom(group, join.memberId())) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     Reason.GROUP_MAX_SIZE_REACHED,
                     "Group " + group.groupId() + " has " + group.members().count() + " members, and the maximum is "
                             + settings.maxSize() + " (group.max.size).");
         } else if (!group.supports(join.protocolType(), join.protocols())) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "The member's protocols are incompatible with those of the existing members of group "
                             + group.groupId()
                             + ". All members must use the same protocol type and have an assignor in common.");
         } else if (join.memberId().isEmpty()) {
-            joinAsStranger(group, join, replyTo, turn);
+            joinAsStranger(group, join, replyTo, decisionBuilder);
         } else {
-            joinAsMember(group, join, replyTo, turn);
+            joinAsMember(group, join, replyTo, decisionBuilder);
         }
     }
 
     /** Rejects a request that is invalid for any group. */
-    public Optional<Refusal> admit(JoinGroup join) {
+    public Optional<OperationError> admit(JoinGroup join) {
         boolean inRange = join.sessionTimeoutMs() >= settings.minSessionTimeoutMs()
                 && join.sessionTimeoutMs() <= settings.maxSessionTimeoutMs();
         if (inRange) {
             return Optional.empty();
         }
-        return Optional.of(new Refusal(
+        return Optional.of(new OperationError(
                 Reason.INVALID_SESSION_TIMEOUT,
                 "session.timeout.ms is " + join.sessionTimeoutMs() + ", but must be between "
                         + settings.minSessionTimeoutMs() + " and " + settings.maxSessionTimeoutMs()
@@ -82,44 +86,51 @@ public final class ClassicJoin {
     }
 
     /** Starts a rebalance to shrink a loaded group that exceeds the maximum size. */
-    public void loaded(ClassicGroup group, Turn<GroupEvent> turn) {
+    public void loaded(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         int count = group.members().count();
         if (count > settings.maxSize()) {
             rebalance.membershipChanged(
                     group,
                     RebalanceCause.wish(
                             "the group size of " + count + " exceeds group.max.size (" + settings.maxSize() + ")"),
-                    turn);
+                    decisionBuilder);
         }
     }
 
     private void joinAsStranger(
-            ClassicGroup group, JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+            ClassicGroup group,
+            JoinGroup join,
+            ReplyToken<JoinGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         String memberId = memberIds.next(
                 join.groupInstanceId().orElseGet(() -> join.client().clientId()));
         Optional<ClassicMember> incarnation = join.groupInstanceId().flatMap(group.members()::byInstance);
         if (incarnation.isPresent()) {
-            staticReplacement.rejoin(group, incarnation.get(), memberId, join, replyTo, turn);
+            staticReplacement.rejoin(group, incarnation.get(), memberId, join, replyTo, decisionBuilder);
         } else if (join.groupInstanceId().isEmpty() && join.memberIdRequired()) {
             group.members().addPending(memberId);
-            turn.schedule(new GroupTimer.Session(group.groupId(), memberId), join.sessionTimeoutMs());
-            turn.answer(replyTo, new JoinGroup.MemberIdAssigned(memberId));
+            decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), memberId), join.sessionTimeoutMs());
+            decisionBuilder.answer(replyTo, new JoinGroup.MemberIdAssigned(memberId));
         } else {
-            add(group, memberId, join, replyTo, turn);
+            add(group, memberId, join, replyTo, decisionBuilder);
         }
     }
 
     private void joinAsMember(
-            ClassicGroup group, JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+            ClassicGroup group,
+            JoinGroup join,
+            ReplyToken<JoinGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.members().pendingJoins().contains(join.memberId())) {
-            add(group, join.memberId(), join, replyTo, turn);
+            add(group, join.memberId(), join, replyTo, decisionBuilder);
             return;
         }
-        Outcome<ClassicMember> admission = ClassicAdmission.ofMember(group, join.memberId(), join.groupInstanceId());
+        Outcome<ClassicMember> admission =
+                ClassicMemberValidator.ofMember(group, join.memberId(), join.groupInstanceId());
         if (admission instanceof Outcome.Done<ClassicMember> known) {
-            rejoin(group, known.value(), join, replyTo, turn);
+            rejoin(group, known.value(), join, replyTo, decisionBuilder);
         } else if (admission instanceof Outcome.Refused<ClassicMember> refused) {
-            turn.refuse(replyTo, refused.refusal());
+            decisionBuilder.refuse(replyTo, refused.refusal());
         }
     }
 
@@ -128,13 +139,13 @@ public final class ClassicJoin {
             String memberId,
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         ClassicMember member = ClassicMember.joining(memberId, join);
         group.add(member, join.protocolType());
-        member.park(replyTo, turn);
-        member.heard(turn.nowMs());
-        turn.schedule(new GroupTimer.Session(group.groupId(), memberId), FIRST_JOIN_PATIENCE_MS);
-        rebalance.membershipChanged(group, because("member " + memberId + " joined", join), turn);
+        member.park(replyTo, decisionBuilder);
+        member.heard(decisionBuilder.nowMs());
+        decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), memberId), FIRST_JOIN_PATIENCE_MS);
+        rebalance.membershipChanged(group, because("member " + memberId + " joined", join), decisionBuilder);
     }
 
     /**
@@ -146,7 +157,7 @@ public final class ClassicJoin {
             ClassicMember member,
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         boolean unchanged = member.protocols().equals(join.protocols());
         boolean answersNow = switch (group.state()) {
             case COMPLETING_REBALANCE -> unchanged;
@@ -154,13 +165,13 @@ public final class ClassicJoin {
             case EMPTY, PREPARING_REBALANCE -> false;
         };
         if (answersNow) {
-            turn.answer(replyTo, ClassicRebalance.joined(group, member, false));
+            decisionBuilder.answer(replyTo, ClassicRebalance.joined(group, member, false));
             return;
         }
         group.members().update(member, join);
-        member.park(replyTo, turn);
+        member.park(replyTo, decisionBuilder);
         String what = unchanged ? " rejoined" : " changed its subscription";
-        rebalance.membershipChanged(group, because("member " + member.id() + what, join), turn);
+        rebalance.membershipChanged(group, because("member " + member.id() + what, join), decisionBuilder);
     }
 
     static RebalanceCause because(String what, JoinGroup join) {

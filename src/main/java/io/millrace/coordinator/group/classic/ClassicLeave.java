@@ -1,13 +1,13 @@
 package io.millrace.coordinator.group.classic;
 
+import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.LeaveGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.Departures;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
+import io.millrace.coordinator.group.shared.PollTimeoutDetector;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +25,16 @@ public final class ClassicLeave {
     }
 
     public void leave(
-            ClassicGroup group, LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+            ClassicGroup group,
+            LeaveGroup leave,
+            ReplyToken<LeaveGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         List<LeaveGroup.LeftMember> left = new ArrayList<>(leave.members().size());
         for (LeaveGroup.LeavingMember leaving : leave.members()) {
             left.add(new LeaveGroup.LeftMember(
-                    leaving.memberId(), leaving.groupInstanceId(), leaveOne(group, leaving, turn)));
+                    leaving.memberId(), leaving.groupInstanceId(), leaveOne(group, leaving, decisionBuilder)));
         }
-        turn.answer(replyTo, new LeaveGroup.Reply(left));
+        decisionBuilder.answer(replyTo, new LeaveGroup.Reply(left));
     }
 
     /** Returns the response for a group that does not exist: every member is unknown. */
@@ -40,19 +43,20 @@ public final class ClassicLeave {
                 .map(leaving -> new LeaveGroup.LeftMember(
                         leaving.memberId(),
                         leaving.groupInstanceId(),
-                        Optional.of(GroupRefusals.stranger(leave.groupId(), leaving.memberId()))))
+                        Optional.of(GroupErrors.stranger(leave.groupId(), leaving.memberId()))))
                 .toList());
     }
 
-    private Optional<Refusal> leaveOne(ClassicGroup group, LeaveGroup.LeavingMember leaving, Turn<GroupEvent> turn) {
+    private Optional<OperationError> leaveOne(
+            ClassicGroup group, LeaveGroup.LeavingMember leaving, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.members().pendingJoins().contains(leaving.memberId())) {
-            removal.removePending(group, leaving.memberId(), turn);
+            removal.removePending(group, leaving.memberId(), decisionBuilder);
             return Optional.empty();
         }
         Outcome<ClassicMember> admission = find(group, leaving);
         if (admission instanceof Outcome.Done<ClassicMember> member) {
-            RebalanceCause cause = Departures.left(member.value().id(), leaving.reason());
-            removal.remove(group, member.value(), cause, turn);
+            RebalanceCause cause = PollTimeoutDetector.left(member.value().id(), leaving.reason());
+            removal.remove(group, member.value(), cause, decisionBuilder);
             return Optional.empty();
         }
         return Optional.of(((Outcome.Refused<ClassicMember>) admission).refusal());
@@ -61,12 +65,12 @@ public final class ClassicLeave {
     /** An administrator knows only the instance id. */
     private static Outcome<ClassicMember> find(ClassicGroup group, LeaveGroup.LeavingMember leaving) {
         if (!leaving.memberId().isEmpty()) {
-            return ClassicAdmission.ofMember(group, leaving.memberId(), leaving.groupInstanceId());
+            return ClassicMemberValidator.ofMember(group, leaving.memberId(), leaving.groupInstanceId());
         }
         return leaving.groupInstanceId()
                 .flatMap(group.members()::byInstance)
                 .map(Outcome::done)
-                .orElseGet(() -> new Outcome.Refused<>(GroupRefusals.stranger(
+                .orElseGet(() -> new Outcome.Refused<>(GroupErrors.stranger(
                         group.groupId(), leaving.groupInstanceId().orElse(""))));
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.classic;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
@@ -110,36 +110,36 @@ public final class ClassicMember {
     }
 
     /** Defers the join response until the generation starts. */
-    void park(ReplyToken<JoinGroup.Reply> join, Turn<GroupEvent> turn) {
+    void park(ReplyToken<JoinGroup.Reply> join, DecisionBuilder<GroupEvent> decisionBuilder) {
         refuseJoin(
-                Refusal.Reason.REBALANCE_IN_PROGRESS,
+                OperationError.Reason.REBALANCE_IN_PROGRESS,
                 "The request was superseded by a newer JoinGroup request from member " + id + ".",
-                turn);
+                decisionBuilder);
         parkedJoin = join;
     }
 
     /** Completes the pending join, if any. */
-    void answerJoin(JoinGroup.Reply reply, Turn<GroupEvent> turn) {
+    void answerJoin(JoinGroup.Reply reply, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (parkedJoin != null) {
-            turn.answer(parkedJoin, reply);
+            decisionBuilder.answer(parkedJoin, reply);
             parkedJoin = null;
             unheard = false;
         }
     }
 
-    public void refuseJoin(Refusal.Reason reason, String message, Turn<GroupEvent> turn) {
+    public void refuseJoin(OperationError.Reason reason, String message, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (parkedJoin != null) {
-            turn.refuse(parkedJoin, reason, message);
+            decisionBuilder.refuse(parkedJoin, reason, message);
             parkedJoin = null;
         }
     }
 
     /** Defers the sync response until the leader provides the assignment. */
-    void parkSync(ReplyToken<SyncGroup.Reply> sync, Turn<GroupEvent> turn) {
+    void parkSync(ReplyToken<SyncGroup.Reply> sync, DecisionBuilder<GroupEvent> decisionBuilder) {
         refuseSync(
-                Refusal.Reason.REBALANCE_IN_PROGRESS,
+                OperationError.Reason.REBALANCE_IN_PROGRESS,
                 "The request was superseded by a newer SyncGroup request from member " + id + ".",
-                turn);
+                decisionBuilder);
         parkedSync = sync;
     }
 
@@ -148,11 +148,11 @@ public final class ClassicMember {
      *
      * @return whether a sync was pending
      */
-    boolean answerSync(SyncGroup.Reply reply, Turn<GroupEvent> turn) {
+    boolean answerSync(SyncGroup.Reply reply, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (parkedSync == null) {
             return false;
         }
-        turn.answer(parkedSync, reply);
+        decisionBuilder.answer(parkedSync, reply);
         parkedSync = null;
         return true;
     }
@@ -163,11 +163,12 @@ public final class ClassicMember {
      * @return whether a sync was pending
      */
     @CanIgnoreReturnValue
-    public boolean refuseSync(Refusal.Reason reason, String message, Turn<GroupEvent> turn) {
+    public boolean refuseSync(
+            OperationError.Reason reason, String message, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (parkedSync == null) {
             return false;
         }
-        turn.refuse(parkedSync, reason, message);
+        decisionBuilder.refuse(parkedSync, reason, message);
         parkedSync = null;
         return true;
     }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.classic;
 
-import io.millrace.common.Refusal.Reason;
-import io.millrace.coordinator.Turn;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.shared.GroupSettings;
@@ -28,111 +28,117 @@ public final class ClassicRebalance {
     }
 
     /** Handles a membership change: starts a rebalance, or tries to complete the one in progress. */
-    public void membershipChanged(ClassicGroup group, RebalanceCause cause, Turn<GroupEvent> turn) {
-        group.history().note(cause, turn.nowMs());
+    public void membershipChanged(
+            ClassicGroup group, RebalanceCause cause, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.history().note(cause, decisionBuilder.nowMs());
         if (group.state() == GroupState.PREPARING_REBALANCE) {
-            completeIfEverybodyJoined(group, turn);
+            completeIfEverybodyJoined(group, decisionBuilder);
         } else {
-            begin(group, cause.text(), turn);
+            begin(group, cause.text(), decisionBuilder);
         }
     }
 
-    private void begin(ClassicGroup group, String reason, Turn<GroupEvent> turn) {
+    private void begin(ClassicGroup group, String reason, DecisionBuilder<GroupEvent> decisionBuilder) {
         boolean first = group.state() == GroupState.EMPTY;
         for (ClassicMember member : List.copyOf(group.members().all())) {
             if (member.refuseSync(
                     Reason.REBALANCE_IN_PROGRESS,
                     "Group " + group.groupId() + " started another rebalance: " + reason + ".",
-                    turn)) {
-                startSession(group, member, turn);
+                    decisionBuilder)) {
+                startSession(group, member, decisionBuilder);
             }
         }
-        turn.cancel(new GroupTimer.SyncPhase(group.groupId()));
+        decisionBuilder.cancel(new GroupTimer.SyncPhase(group.groupId()));
         group.beginRebalance(reason);
         if (first) {
             gather(
                     group,
                     InitialRebalanceDelay.begin(
                             settings.initialRebalanceDelayMs(), group.members().rebalanceTimeoutMs()),
-                    turn);
+                    decisionBuilder);
         } else if (group.members().everybodyJoined()) {
-            complete(group, turn);
+            complete(group, decisionBuilder);
         } else {
-            waitForMembers(group, turn);
+            waitForMembers(group, decisionBuilder);
         }
     }
 
-    private static void gather(ClassicGroup group, InitialRebalanceDelay initialDelay, Turn<GroupEvent> turn) {
+    private static void gather(
+            ClassicGroup group, InitialRebalanceDelay initialDelay, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.gather(initialDelay);
-        turn.schedule(new GroupTimer.JoinPhase(group.groupId()), initialDelay.delayMs());
+        decisionBuilder.schedule(new GroupTimer.JoinPhase(group.groupId()), initialDelay.delayMs());
     }
 
-    private static void waitForMembers(ClassicGroup group, Turn<GroupEvent> turn) {
-        turn.schedule(new GroupTimer.JoinPhase(group.groupId()), group.members().rebalanceTimeoutMs());
+    private static void waitForMembers(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.schedule(
+                new GroupTimer.JoinPhase(group.groupId()), group.members().rebalanceTimeoutMs());
     }
 
     /**
      * Completes the join phase once all members have joined, except during the initial delay, which also waits for new
      * members.
      */
-    void completeIfEverybodyJoined(ClassicGroup group, Turn<GroupEvent> turn) {
+    void completeIfEverybodyJoined(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.state() == GroupState.PREPARING_REBALANCE
                 && group.initialDelay().isEmpty()
                 && group.members().everybodyJoined()) {
-            complete(group, turn);
+            complete(group, decisionBuilder);
         }
     }
 
     /** Handles the expiry of the join phase. */
-    public void onJoinPhaseOver(ClassicGroup group, Turn<GroupEvent> turn) {
+    public void onJoinPhaseOver(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.state() != GroupState.PREPARING_REBALANCE) {
             return;
         }
         boolean goesOn = group.initialDelay().map(InitialRebalanceDelay::goesOn).orElse(false);
         if (goesOn) {
-            gather(group, group.initialDelay().orElseThrow().next(settings.initialRebalanceDelayMs()), turn);
+            gather(group, group.initialDelay().orElseThrow().next(settings.initialRebalanceDelayMs()), decisionBuilder);
         } else {
-            complete(group, turn);
+            complete(group, decisionBuilder);
         }
     }
 
-    private void complete(ClassicGroup group, Turn<GroupEvent> turn) {
-        turn.cancel(new GroupTimer.JoinPhase(group.groupId()));
-        removeAbsent(group, turn);
+    private void complete(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.cancel(new GroupTimer.JoinPhase(group.groupId()));
+        removeAbsent(group, decisionBuilder);
         if (group.members().isEmpty()) {
-            turn.emit(new GroupEvent.ClassicGroupStored(group.groupId(), group.emptySnapshot(turn.nowMs())));
-            group.history().finish(group.generationId(), 0, turn.nowMs());
+            decisionBuilder.emit(
+                    new GroupEvent.ClassicGroupStored(group.groupId(), group.emptySnapshot(decisionBuilder.nowMs())));
+            group.history().finish(group.generationId(), 0, decisionBuilder.nowMs());
         } else if (group.members().electJoinedLeader()) {
-            beginGeneration(group, turn);
+            beginGeneration(group, decisionBuilder);
         } else {
             waitForMembers(
                     group,
-                    turn); // Only static members that have not rejoined remain. Their session timeouts end the wait.
+                    decisionBuilder); // Only static members that have not rejoined remain. Their session timeouts end
+                                      // the wait.
         }
     }
 
     /** Static members may be restarting, so they are kept until their session expires. */
-    private static void removeAbsent(ClassicGroup group, Turn<GroupEvent> turn) {
+    private static void removeAbsent(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (ClassicMember member : List.copyOf(group.members().all())) {
             if (!member.hasJoined() && member.instanceId().isEmpty()) {
                 group.history()
                         .note(
                                 RebalanceCause.trouble(
                                         "member " + member.id() + " did not rejoin within the rebalance timeout"),
-                                turn.nowMs());
+                                decisionBuilder.nowMs());
                 group.members().remove(member);
-                turn.cancel(new GroupTimer.Session(group.groupId(), member.id()));
+                decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), member.id()));
             }
         }
     }
 
-    private static void beginGeneration(ClassicGroup group, Turn<GroupEvent> turn) {
+    private static void beginGeneration(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.beginGeneration();
         for (ClassicMember member : group.members().all()) {
-            member.answerJoin(joined(group, member, false), turn);
-            startSession(group, member, turn);
+            member.answerJoin(joined(group, member, false), decisionBuilder);
+            startSession(group, member, decisionBuilder);
         }
-        turn.schedule(new GroupTimer.SyncPhase(group.groupId()), group.members().rebalanceTimeoutMs());
+        decisionBuilder.schedule(
+                new GroupTimer.SyncPhase(group.groupId()), group.members().rebalanceTimeoutMs());
     }
 
     /** Builds the join response for the current generation. Only the leader receives the member list. */
@@ -156,8 +162,9 @@ public final class ClassicRebalance {
     }
 
     /** Restarts a member's session timeout. */
-    public static void startSession(ClassicGroup group, ClassicMember member, Turn<GroupEvent> turn) {
-        member.heard(turn.nowMs());
-        turn.schedule(new GroupTimer.Session(group.groupId(), member.id()), member.sessionTimeoutMs());
+    public static void startSession(
+            ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
+        member.heard(decisionBuilder.nowMs());
+        decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), member.id()), member.sessionTimeoutMs());
     }
 }

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.classic;
 
-import io.millrace.common.Refusal;
-import io.millrace.coordinator.Turn;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 
@@ -16,24 +16,28 @@ public final class ClassicRemoval {
     }
 
     /** Removes a member and rebalances the group. */
-    void remove(ClassicGroup group, ClassicMember member, RebalanceCause cause, Turn<GroupEvent> turn) {
-        detach(group, member, turn);
-        rebalance.membershipChanged(group, cause, turn);
+    void remove(
+            ClassicGroup group,
+            ClassicMember member,
+            RebalanceCause cause,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        detach(group, member, decisionBuilder);
+        rebalance.membershipChanged(group, cause, decisionBuilder);
     }
 
     /** Removes a member. The caller is responsible for the rebalance. */
-    void detach(ClassicGroup group, ClassicMember member, Turn<GroupEvent> turn) {
-        Refusal gone = GroupRefusals.stranger(group.groupId(), member.id());
-        member.refuseJoin(gone.reason(), gone.message(), turn);
-        member.refuseSync(gone.reason(), gone.message(), turn);
+    void detach(ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
+        OperationError gone = GroupErrors.stranger(group.groupId(), member.id());
+        member.refuseJoin(gone.reason(), gone.message(), decisionBuilder);
+        member.refuseSync(gone.reason(), gone.message(), decisionBuilder);
         group.members().remove(member);
-        turn.cancel(new GroupTimer.Session(group.groupId(), member.id()));
+        decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), member.id()));
     }
 
     /** Removes a pending member ID that was never used to join. */
-    void removePending(ClassicGroup group, String memberId, Turn<GroupEvent> turn) {
+    void removePending(ClassicGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.members().removePending(memberId);
-        turn.cancel(new GroupTimer.Session(group.groupId(), memberId));
-        rebalance.completeIfEverybodyJoined(group, turn);
+        decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), memberId));
+        rebalance.completeIfEverybodyJoined(group, decisionBuilder);
     }
 }

@@ -1,12 +1,12 @@
 package io.millrace.coordinator.group.classic;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
 import java.util.List;
@@ -26,21 +26,25 @@ public final class ClassicSync {
         this.removal = removal;
     }
 
-    public void sync(ClassicGroup group, SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void sync(
+            ClassicGroup group,
+            SyncGroup sync,
+            ReplyToken<SyncGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ClassicMember> admission =
-                ClassicAdmission.ofMember(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
+                ClassicMemberValidator.ofMember(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
         if (admission instanceof Outcome.Done<ClassicMember> known) {
             if (!speaksTheProtocol(group, sync)) {
-                turn.refuse(
+                decisionBuilder.refuse(
                         replyTo,
                         Reason.INCONSISTENT_GROUP_PROTOCOL,
                         "Group " + group.groupId() + " uses protocol " + group.protocolType() + "/"
                                 + group.protocolName() + ", which does not match the SyncGroup request.");
             } else {
-                syncMember(group, known.value(), sync, replyTo, turn);
+                syncMember(group, known.value(), sync, replyTo, decisionBuilder);
             }
         } else if (admission instanceof Outcome.Refused<ClassicMember> refused) {
-            turn.refuse(replyTo, refused.refusal());
+            decisionBuilder.refuse(replyTo, refused.refusal());
         }
     }
 
@@ -57,42 +61,44 @@ public final class ClassicSync {
             ClassicMember member,
             SyncGroup sync,
             ReplyToken<SyncGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         switch (group.state()) {
-            case EMPTY -> turn.refuse(replyTo, GroupRefusals.stranger(group.groupId(), sync.memberId()));
+            case EMPTY -> decisionBuilder.refuse(replyTo, GroupErrors.stranger(group.groupId(), sync.memberId()));
             case PREPARING_REBALANCE ->
-                turn.refuse(
+                decisionBuilder.refuse(
                         replyTo,
                         Reason.REBALANCE_IN_PROGRESS,
                         "Group " + group.groupId() + " started another rebalance. The member must rejoin the group.");
             case COMPLETING_REBALANCE -> {
-                member.parkSync(replyTo, turn);
-                arrived(group, member, turn);
+                member.parkSync(replyTo, decisionBuilder);
+                arrived(group, member, decisionBuilder);
                 if (group.members().isLeader(member)) {
-                    storeAssignment(group, sync, turn);
+                    storeAssignment(group, sync, decisionBuilder);
                 }
             }
             case STABLE -> {
-                arrived(group, member, turn);
-                turn.answer(replyTo, assignmentOf(group, member));
-                ClassicRebalance.startSession(group, member, turn);
+                arrived(group, member, decisionBuilder);
+                decisionBuilder.answer(replyTo, assignmentOf(group, member));
+                ClassicRebalance.startSession(group, member, decisionBuilder);
             }
         }
     }
 
-    private static void arrived(ClassicGroup group, ClassicMember member, Turn<GroupEvent> turn) {
+    private static void arrived(ClassicGroup group, ClassicMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         Set<String> pending = group.members().pendingSyncs();
         if (pending.remove(member.id()) && pending.isEmpty()) {
-            turn.cancel(new GroupTimer.SyncPhase(group.groupId()));
+            decisionBuilder.cancel(new GroupTimer.SyncPhase(group.groupId()));
         }
     }
 
-    private static void storeAssignment(ClassicGroup group, SyncGroup sync, Turn<GroupEvent> turn) {
-        turn.emit(new GroupEvent.ClassicGroupStored(group.groupId(), group.snapshot(sync.assignments(), turn.nowMs())));
-        group.history().finish(group.generationId(), group.members().count(), turn.nowMs());
+    private static void storeAssignment(
+            ClassicGroup group, SyncGroup sync, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.emit(new GroupEvent.ClassicGroupStored(
+                group.groupId(), group.snapshot(sync.assignments(), decisionBuilder.nowMs())));
+        group.history().finish(group.generationId(), group.members().count(), decisionBuilder.nowMs());
         for (ClassicMember member : group.members().all()) {
-            if (member.answerSync(assignmentOf(group, member), turn)) {
-                ClassicRebalance.startSession(group, member, turn);
+            if (member.answerSync(assignmentOf(group, member), decisionBuilder)) {
+                ClassicRebalance.startSession(group, member, decisionBuilder);
             }
         }
     }
@@ -102,7 +108,7 @@ public final class ClassicSync {
     }
 
     /** Handles the expiry of the sync phase by removing the members that have not sent SyncGroup. */
-    public void onSyncPhaseOver(ClassicGroup group, Turn<GroupEvent> turn) {
+    public void onSyncPhaseOver(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         List<ClassicMember> absent = group.members().all().stream()
                 .filter(member -> group.members().pendingSyncs().contains(member.id()))
                 .toList();
@@ -114,13 +120,13 @@ public final class ClassicSync {
                     .note(
                             RebalanceCause.trouble(
                                     "member " + member.id() + " did not send a SyncGroup request in time"),
-                            turn.nowMs());
-            removal.detach(group, member, turn);
+                            decisionBuilder.nowMs());
+            removal.detach(group, member, decisionBuilder);
         }
         rebalance.membershipChanged(
                 group,
                 RebalanceCause.trouble(
                         absent.size() + " members were removed because they did not send a SyncGroup request in time"),
-                turn);
+                decisionBuilder);
     }
 }

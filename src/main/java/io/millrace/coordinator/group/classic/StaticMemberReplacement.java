@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.classic;
 
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
@@ -28,28 +28,32 @@ final class StaticMemberReplacement {
             String newId,
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
-        ClassicMember member = takePlace(group, old, newId, join, turn);
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        ClassicMember member = takePlace(group, old, newId, join, decisionBuilder);
         if (group.state() == GroupState.STABLE
                 && ProtocolVotes.winner(group.members().all()).equals(group.protocolName())) {
-            keepGeneration(group, old, member, join, replyTo, turn);
+            keepGeneration(group, old, member, join, replyTo, decisionBuilder);
         } else {
-            member.park(replyTo, turn);
+            member.park(replyTo, decisionBuilder);
             String instance = join.groupInstanceId().orElseThrow();
             rebalance.membershipChanged(
-                    group, ClassicJoin.because("static member " + instance + " was restarted", join), turn);
+                    group, ClassicJoin.because("static member " + instance + " was restarted", join), decisionBuilder);
         }
     }
 
     private static ClassicMember takePlace(
-            ClassicGroup group, ClassicMember old, String newId, JoinGroup join, Turn<GroupEvent> turn) {
+            ClassicGroup group,
+            ClassicMember old,
+            String newId,
+            JoinGroup join,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         String fenced = "Member " + old.id() + " was fenced by a newer member with the same group.instance.id.";
-        old.refuseJoin(Reason.FENCED_INSTANCE_ID, fenced, turn);
-        old.refuseSync(Reason.FENCED_INSTANCE_ID, fenced, turn);
+        old.refuseJoin(Reason.FENCED_INSTANCE_ID, fenced, decisionBuilder);
+        old.refuseSync(Reason.FENCED_INSTANCE_ID, fenced, decisionBuilder);
         ClassicMember member = old.restarted(newId, join);
         group.members().replace(old, member);
-        turn.cancel(new GroupTimer.Session(group.groupId(), old.id()));
-        ClassicRebalance.startSession(group, member, turn);
+        decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), old.id()));
+        ClassicRebalance.startSession(group, member, decisionBuilder);
         return member;
     }
 
@@ -64,13 +68,14 @@ final class StaticMemberReplacement {
             ClassicMember member,
             JoinGroup join,
             ReplyToken<JoinGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<String, OpaqueBytes> assignments = new HashMap<>();
         group.members().all().forEach(each -> assignments.put(each.id(), each.assignment()));
-        turn.emit(new GroupEvent.ClassicGroupStored(group.groupId(), group.snapshot(assignments, turn.nowMs())));
+        decisionBuilder.emit(new GroupEvent.ClassicGroupStored(
+                group.groupId(), group.snapshot(assignments, decisionBuilder.nowMs())));
         boolean leads = group.members().isLeader(member);
         JoinGroup.Joined joined = ClassicRebalance.joined(group, member, leads);
-        turn.answer(
+        decisionBuilder.answer(
                 replyTo, join.canSkipAssignment() ? joined : asFollower(joined, leads ? old.id() : joined.leaderId()));
     }
 

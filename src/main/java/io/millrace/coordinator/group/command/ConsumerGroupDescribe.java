@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.TopicPartitions;
@@ -39,7 +39,8 @@ public record ConsumerGroupDescribe(String groupId) implements GroupCommand<Cons
             boolean classic) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.describeConsumer(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.describeConsumer(this, replyTo, decisionBuilder);
     }
 }

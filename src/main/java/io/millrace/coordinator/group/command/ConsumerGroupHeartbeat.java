@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.TopicPartitions;
@@ -74,7 +74,8 @@ public record ConsumerGroupHeartbeat(
             String memberId, int memberEpoch, int heartbeatIntervalMs, Optional<List<TopicPartitions>> assignment) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.consumerHeartbeat(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.consumerHeartbeat(this, replyTo, decisionBuilder);
     }
 }

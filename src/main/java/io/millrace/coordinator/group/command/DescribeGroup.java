@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
@@ -29,7 +29,8 @@ public record DescribeGroup(String groupId) implements GroupCommand<DescribeGrou
             OpaqueBytes assignment) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.describe(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.describe(this, replyTo, decisionBuilder);
     }
 }

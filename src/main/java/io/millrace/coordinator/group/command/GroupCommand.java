@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.command;
 
 import io.millrace.coordinator.Command;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
 /**
@@ -19,11 +19,11 @@ public sealed interface GroupCommand<R> extends Command<R>
                 LeaveGroup,
                 OffsetCommit,
                 TransactionVerified,
-                EndOffsets,
+                EndOffsetTransaction,
                 OffsetFetch,
                 OffsetDelete,
                 SkipRecords,
-                ForgetPartitions,
+                DeletePartitionOffsets,
                 DescribeGroup,
                 ListGroups,
                 DeleteGroup,
@@ -32,11 +32,11 @@ public sealed interface GroupCommand<R> extends Command<R>
                 ConsumerGroupDescribe,
                 ShareGroupHeartbeat,
                 ShareGroupDescribe,
-                ChangeShares,
-                SharesInitialized,
-                SharesForgotten,
+                AlterSharedTopics,
+                ShareStateInitialized,
+                ShareStateDeleted,
                 StreamsGroupHeartbeat,
                 StreamsGroupDescribe {
     /** Dispatches this command to its handler method. */
-    void decideOn(GroupDecisions decisions, ReplyToken<R> replyTo, Turn<GroupEvent> turn);
+    void decideOn(GroupCommandHandler decisions, ReplyToken<R> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberProtocol;
@@ -64,7 +64,8 @@ public record JoinGroup(
     public record JoinedMember(String memberId, Optional<String> groupInstanceId, OpaqueBytes metadata) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.join(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.join(this, replyTo, decisionBuilder);
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.command;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +21,11 @@ public record LeaveGroup(String groupId, List<LeavingMember> members) implements
     public record Reply(List<LeftMember> members) {}
 
     /** The result for one member. No error means that it was removed. */
-    public record LeftMember(String memberId, Optional<String> groupInstanceId, Optional<Refusal> refusal) {}
+    public record LeftMember(String memberId, Optional<String> groupInstanceId, Optional<OperationError> refusal) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.leave(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.leave(this, replyTo, decisionBuilder);
     }
 }

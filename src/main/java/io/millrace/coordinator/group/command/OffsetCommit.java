@@ -1,10 +1,10 @@
 package io.millrace.coordinator.group.command;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ public record OffsetCommit(
     public record Reply(List<StoredPosition> positions) {}
 
     /** The result for one partition. No error means that the offset was stored. */
-    public record StoredPosition(TopicPartition partition, Optional<Refusal> refusal) {}
+    public record StoredPosition(TopicPartition partition, Optional<OperationError> refusal) {}
 
     /** A transaction state error is fatal to the producer, so it must not be based on stale state. */
     @Override
@@ -70,7 +70,8 @@ public record OffsetCommit(
     }
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.commit(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.commit(this, replyTo, decisionBuilder);
     }
 }

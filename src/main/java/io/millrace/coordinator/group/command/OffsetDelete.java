@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.command;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +20,11 @@ public record OffsetDelete(String groupId, List<TopicPartition> partitions)
     public record Reply(List<DeletedOffset> partitions) {}
 
     /** The result for one partition. No error means that it no longer has a committed offset. */
-    public record DeletedOffset(TopicPartition partition, Optional<Refusal> refusal) {}
+    public record DeletedOffset(TopicPartition partition, Optional<OperationError> refusal) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.deleteOffsets(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.deleteOffsets(this, replyTo, decisionBuilder);
     }
 }

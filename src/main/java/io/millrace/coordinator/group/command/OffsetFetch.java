@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.command;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,11 @@ public record OffsetFetch(
 
     /** A committed offset. The offset is {@link #NO_OFFSET} if there is none or on error. */
     public record FetchedPosition(
-            TopicPartition partition, long offset, int leaderEpoch, String metadata, Optional<Refusal> refusal) {}
+            TopicPartition partition,
+            long offset,
+            int leaderEpoch,
+            String metadata,
+            Optional<OperationError> refusal) {}
 
     /** A consumer that resumes from a stale offset would reprocess records that it has already committed. */
     @Override
@@ -48,7 +52,8 @@ public record OffsetFetch(
     }
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.fetch(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.fetch(this, replyTo, decisionBuilder);
     }
 }

@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.command;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 
 /**
@@ -18,7 +18,8 @@ public record SkipRecords(String groupId, TopicId topicId, TopicPartition partit
     public record Reply(long offset) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.skip(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.skip(this, replyTo, decisionBuilder);
     }
 }

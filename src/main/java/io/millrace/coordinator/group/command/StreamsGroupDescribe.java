@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
@@ -55,7 +55,8 @@ public record StreamsGroupDescribe(String groupId) implements GroupCommand<Strea
     public record TaskMove(TaskId task, Optional<String> from, String to, long atMs, String why) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.describeStreams(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.describeStreams(this, replyTo, decisionBuilder);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import java.util.Map;
@@ -33,7 +33,8 @@ public record SyncGroup(
     public record Reply(String protocolType, String protocolName, OpaqueBytes assignment) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.sync(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.sync(this, replyTo, decisionBuilder);
     }
 }

@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.command;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.Optional;
 
@@ -11,14 +11,15 @@ import java.util.Optional;
  *
  * @param refusal the error if this shard's partition is not part of the transaction
  */
-public record TransactionVerified(long producerId, short producerEpoch, long attempt, Optional<Refusal> refusal)
+public record TransactionVerified(long producerId, short producerEpoch, long attempt, Optional<OperationError> refusal)
         implements GroupCommand<TransactionVerified.Reply> {
 
     /** An empty acknowledgment. */
     public record Reply() {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.verified(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.verified(this, replyTo, decisionBuilder);
     }
 }

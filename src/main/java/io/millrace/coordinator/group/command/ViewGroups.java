@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.command;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -81,7 +81,8 @@ public record ViewGroups(List<String> groupIds) implements GroupCommand<ViewGrou
             TopicId topicId, TopicPartition partition, Optional<CommittedOffset> committed, Optional<String> ownerId) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.view(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.view(this, replyTo, decisionBuilder);
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.command;
 
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.event.GroupEvent;
 import java.util.List;
@@ -38,7 +38,8 @@ public record ViewNextGroups(long round, Queue queue, int maxWeight, List<String
     public record Reply(List<GroupView> groups, List<String> removed, Optional<Set<String>> loaded, Set<Queue> due) {}
 
     @Override
-    public void decideOn(GroupDecisions decisions, ReplyToken<Reply> replyTo, Turn<GroupEvent> turn) {
-        decisions.viewNext(this, replyTo, turn);
+    public void decideOn(
+            GroupCommandHandler decisions, ReplyToken<Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisions.viewNext(this, replyTo, decisionBuilder);
     }
 }

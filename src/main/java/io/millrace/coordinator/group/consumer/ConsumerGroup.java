@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.consumer;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
@@ -11,13 +11,13 @@ import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberPhase;
-import io.millrace.coordinator.group.event.MemberProgress;
-import io.millrace.coordinator.group.shared.Departures;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.shared.Group;
 import io.millrace.coordinator.group.shared.GroupSizes;
 import io.millrace.coordinator.group.shared.MemberTable;
+import io.millrace.coordinator.group.shared.PollTimeoutDetector;
 import io.millrace.coordinator.group.shared.RebalanceLog;
 import java.util.Collection;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ public final class ConsumerGroup implements Group {
     private final Map<String, String> idsByInstance = new HashMap<>();
     private final Map<TopicId, Map<Integer, String>> holders = new HashMap<>();
     private final RebalanceLog history = new RebalanceLog();
-    private final Departures departures = new Departures();
+    private final PollTimeoutDetector pollTimeoutDetector = new PollTimeoutDetector();
     private final SubscribedTopics topics = new SubscribedTopics();
     private final Set<String> awaited = new HashSet<>();
     private final Map<String, Long> lastHeardMs = new HashMap<>();
@@ -100,7 +100,7 @@ public final class ConsumerGroup implements Group {
             members.update(target.memberId(), member -> member.with(PartitionSet.EMPTY));
         } else if (event instanceof ConsumerGroupEvent.MemberProgressForgotten progress) {
             release(progress.memberId());
-            members.update(progress.memberId(), member -> member.with(MemberProgress.NEW));
+            members.update(progress.memberId(), member -> member.with(CurrentAssignment.NEW));
         }
     }
 
@@ -146,7 +146,7 @@ public final class ConsumerGroup implements Group {
     private void memberOrNew(String memberId, UnaryOperator<ConsumerMember> change) {
         ConsumerMember before = members.get(memberId);
         if (before == null) {
-            before = new ConsumerMember(memberId, UNSPECIFIED, MemberProgress.NEW, PartitionSet.EMPTY);
+            before = new ConsumerMember(memberId, UNSPECIFIED, CurrentAssignment.NEW, PartitionSet.EMPTY);
         }
         members.put(memberId, change.apply(before));
     }
@@ -224,7 +224,8 @@ public final class ConsumerGroup implements Group {
         }
         boolean settled = members.values().stream()
                 .map(ConsumerMember::progress)
-                .allMatch(progress -> progress.phase() == MemberPhase.STABLE && progress.memberEpoch() == targetEpoch);
+                .allMatch(progress ->
+                        progress.phase() == ReconciliationState.STABLE && progress.memberEpoch() == targetEpoch);
         return settled ? "Stable" : "Reconciling";
     }
 
@@ -253,7 +254,7 @@ public final class ConsumerGroup implements Group {
     }
 
     @Override
-    public Optional<Refusal> admitCommit(OffsetCommit commit) {
+    public Optional<OperationError> admitCommit(OffsetCommit commit) {
         boolean stranger = commit.generationId() < 0
                 && commit.memberId().isEmpty()
                 && commit.groupInstanceId().isEmpty();
@@ -267,38 +268,39 @@ public final class ConsumerGroup implements Group {
         if (needsEpochs
                 && !commit.supportsMemberEpochs()
                 && commit.transaction().isEmpty()) {
-            return Optional.of(new Refusal(
+            return Optional.of(new OperationError(
                     Reason.UNSUPPORTED_VERSION,
                     "Members of consumer group " + groupId + " must use OffsetCommit version 9 or later."));
         }
-        return ConsumerAdmission.refusalOf(ConsumerAdmission.ofCommit(this, commit.memberId(), commit.generationId()));
+        return ConsumerMemberValidator.refusalOf(
+                ConsumerMemberValidator.ofCommit(this, commit.memberId(), commit.generationId()));
     }
 
     @Override
-    public Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
+    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
         return member(commit.memberId())
-                .flatMap(member -> ConsumerAdmission.refusalOf(this, member, commit.generationId(), position));
+                .flatMap(member -> ConsumerMemberValidator.refusalOf(this, member, commit.generationId(), position));
     }
 
     @Override
-    public Optional<Refusal> admitFetch(OffsetFetch fetch) {
+    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
         if (fetch.memberId().isEmpty() && fetch.memberEpoch() < 0) {
             return Optional.empty();
         }
-        return ConsumerAdmission.refusalOf(
-                ConsumerAdmission.ofMember(this, fetch.memberId().orElse(""), fetch.memberEpoch()));
+        return ConsumerMemberValidator.refusalOf(
+                ConsumerMemberValidator.ofMember(this, fetch.memberId().orElse(""), fetch.memberEpoch()));
     }
 
     @Override
-    public Optional<Refusal> admitOffsetDelete() {
+    public Optional<OperationError> admitOffsetDelete() {
         return Optional.empty();
     }
 
     @Override
-    public Optional<Refusal> admitDelete() {
+    public Optional<OperationError> admitDelete() {
         return members.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(new OperationError(
                         Reason.NON_EMPTY_GROUP,
                         "Group " + groupId + " is not empty. Stop its members before deleting it."));
     }
@@ -318,8 +320,8 @@ public final class ConsumerGroup implements Group {
         return List.of(new ConsumerGroupEvent.TargetForgotten(groupId), new ConsumerGroupEvent.GroupForgotten(groupId));
     }
 
-    Departures departures() {
-        return departures;
+    PollTimeoutDetector departures() {
+        return pollTimeoutDetector;
     }
 
     @Override
@@ -333,13 +335,13 @@ public final class ConsumerGroup implements Group {
                 + EXTRA_BYTES
                 + members.heapBytes()
                 + topics.heapBytes()
-                + departures.heapBytes()
+                + pollTimeoutDetector.heapBytes()
                 + history.heapBytes();
     }
 
     @Override
     public void shed() {
         history.shed();
-        departures.keepLatest(DEPARTURES_WHEN_SHEDDING);
+        pollTimeoutDetector.keepLatest(DEPARTURES_WHEN_SHEDDING);
     }
 }

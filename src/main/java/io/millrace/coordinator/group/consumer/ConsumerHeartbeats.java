@@ -1,13 +1,13 @@
 package io.millrace.coordinator.group.consumer;
 
 import io.millrace.common.Outcome;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberProgress;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.RebalanceCause;
@@ -22,12 +22,12 @@ import java.util.Optional;
 public final class ConsumerHeartbeats {
     private final ConsumerTimings timings;
     private final TopicCatalog catalog;
-    private final ConsumerEnrolment enrolment;
+    private final ConsumerMembership enrolment;
     private final ConsumerSessions sessions;
     private final TargetAssignments targets;
 
     public ConsumerHeartbeats(
-            ConsumerTimings timings, TopicCatalog catalog, ConsumerEnrolment enrolment, ConsumerSessions sessions) {
+            ConsumerTimings timings, TopicCatalog catalog, ConsumerMembership enrolment, ConsumerSessions sessions) {
         this.timings = timings;
         this.catalog = catalog;
         this.enrolment = enrolment;
@@ -39,36 +39,40 @@ public final class ConsumerHeartbeats {
             ConsumerGroup group,
             ConsumerGroupHeartbeat heartbeat,
             ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         heartbeat
                 .subscribedTopicRegex()
                 .or(() -> group.member(heartbeat.memberId())
                         .flatMap(member -> member.spec().topicRegex()))
                 .ifPresent(regex -> group.topics().limit(regex, heartbeat.visibleTopics()));
         Optional<PartitionSet> owned = heartbeat.ownedPartitions().map(ConsumerHeartbeats::partitions);
-        Outcome<ConsumerMember> enrolled = enrolment.enrol(group, heartbeat, owned, turn);
+        Outcome<ConsumerMember> enrolled = enrolment.enrol(group, heartbeat, owned, decisionBuilder);
         if (enrolled instanceof Outcome.Refused<ConsumerMember> refused) {
-            turn.refuse(replyTo, refused.refusal());
+            decisionBuilder.refuse(replyTo, refused.refusal());
         } else if (enrolled instanceof Outcome.Done<ConsumerMember> member) {
             PartitionSet before = member.value().progress().assigned();
-            ConsumerMember after = proceed(group, member.value(), owned, turn);
+            ConsumerMember after = proceed(group, member.value(), owned, decisionBuilder);
             boolean tell = isFull(heartbeat) || !after.progress().assigned().equals(before);
-            turn.answer(replyTo, reply(group.groupId(), after, tell));
+            decisionBuilder.answer(replyTo, reply(group.groupId(), after, tell));
         }
     }
 
     /** Computes a new target assignment if one is due, and runs the member's next reconciliation step. */
     public ConsumerMember proceed(
-            ConsumerGroup group, ConsumerMember enrolled, Optional<PartitionSet> owned, Turn<GroupEvent> turn) {
-        group.topics().refresh(catalog, turn.nowMs());
+            ConsumerGroup group,
+            ConsumerMember enrolled,
+            Optional<PartitionSet> owned,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.topics().refresh(catalog, decisionBuilder.nowMs());
         if (group.topics().metadataHash(catalog) != group.metadataHash()) {
-            enrolment.bump(group, RebalanceCause.wish("the metadata of the subscribed topics changed"), turn);
+            enrolment.bump(
+                    group, RebalanceCause.wish("the metadata of the subscribed topics changed"), decisionBuilder);
         }
-        if (group.isTargetDue(turn.nowMs(), timings.assignmentIntervalMs(group.groupId()))) {
-            targets.make(group, turn);
+        if (group.isTargetDue(decisionBuilder.nowMs(), timings.assignmentIntervalMs(group.groupId()))) {
+            targets.make(group, decisionBuilder);
         }
         ConsumerMember member = group.member(enrolled.memberId()).orElseThrow();
-        MemberProgress next = new Reconciliation(
+        CurrentAssignment next = new Reconciliation(
                         member.progress(),
                         group.targetEpoch(),
                         member.target(),
@@ -76,12 +80,12 @@ public final class ConsumerHeartbeats {
                         owned)
                 .next();
         if (!next.equals(member.progress())) {
-            turn.emit(new ConsumerGroupEvent.MemberProgressed(group.groupId(), member.memberId(), next));
-            ConsumerSessions.watchRevocation(group, member.with(next), turn);
+            decisionBuilder.emit(new ConsumerGroupEvent.MemberProgressed(group.groupId(), member.memberId(), next));
+            ConsumerSessions.watchRevocation(group, member.with(next), decisionBuilder);
         }
-        sessions.start(group, member, turn);
+        sessions.start(group, member, decisionBuilder);
         if (group.history().isRebalancing() && group.isSettled()) {
-            group.history().finish(group.groupEpoch(), group.members().size(), turn.nowMs());
+            group.history().finish(group.groupEpoch(), group.members().size(), decisionBuilder.nowMs());
         }
         return member.with(next);
     }

@@ -3,7 +3,7 @@ package io.millrace.coordinator.group.consumer;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.shared.GroupSizes;
 
 /**
@@ -11,12 +11,13 @@ import io.millrace.coordinator.group.shared.GroupSizes;
  *
  * @param target its target assignment
  */
-public record ConsumerMember(String memberId, ConsumerMemberSpec spec, MemberProgress progress, PartitionSet target) {
+public record ConsumerMember(
+        String memberId, ConsumerMemberSpec spec, CurrentAssignment progress, PartitionSet target) {
     ConsumerMember with(ConsumerMemberSpec newSpec) {
         return new ConsumerMember(memberId, newSpec, progress, target);
     }
 
-    ConsumerMember with(MemberProgress newProgress) {
+    ConsumerMember with(CurrentAssignment newProgress) {
         return new ConsumerMember(memberId, spec, newProgress, target);
     }
 

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.consumer;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberPhase;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.shared.ConsumerTimings;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.RebalanceCause;
@@ -14,17 +14,17 @@ import java.util.Map;
  */
 public final class ConsumerSessions {
     private final ConsumerTimings timings;
-    private final ConsumerEnrolment enrolment;
+    private final ConsumerMembership enrolment;
 
-    public ConsumerSessions(ConsumerTimings timings, ConsumerEnrolment enrolment) {
+    public ConsumerSessions(ConsumerTimings timings, ConsumerMembership enrolment) {
         this.timings = timings;
         this.enrolment = enrolment;
     }
 
     /** Restarts a member's session timeout. A classic member specifies its own timeout. */
-    public void start(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
-        group.heard(member.memberId(), turn.nowMs());
-        turn.schedule(new GroupTimer.Session(group.groupId(), member.memberId()), timeoutMs(group, member));
+    public void start(ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
+        group.heard(member.memberId(), decisionBuilder.nowMs());
+        decisionBuilder.schedule(new GroupTimer.Session(group.groupId(), member.memberId()), timeoutMs(group, member));
     }
 
     private int timeoutMs(ConsumerGroup group, ConsumerMember member) {
@@ -35,66 +35,73 @@ public final class ConsumerSessions {
     }
 
     /** Limits the time that a member has to revoke partitions. */
-    static void watchRevocation(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
+    static void watchRevocation(
+            ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         GroupTimer timer = new GroupTimer.Revocation(group.groupId(), member.memberId());
-        if (member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS) {
-            turn.schedule(timer, member.spec().rebalanceTimeoutMs());
+        if (member.progress().phase() == ReconciliationState.UNREVOKED_PARTITIONS) {
+            decisionBuilder.schedule(timer, member.spec().rebalanceTimeoutMs());
         } else {
-            turn.cancel(timer);
+            decisionBuilder.cancel(timer);
         }
     }
 
     /** Limits the time that a classic member has to rejoin, counted from when it was first asked to. */
-    public static void awaitJoin(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
+    public static void awaitJoin(
+            ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (!group.awaited().contains(member.memberId())) {
-            awaitSync(group, member, turn);
+            awaitSync(group, member, decisionBuilder);
         }
     }
 
     /** Limits the time that a classic member has to sync after joining. */
-    public static void awaitSync(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
+    public static void awaitSync(
+            ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.awaited().add(member.memberId());
-        turn.schedule(
+        decisionBuilder.schedule(
                 new GroupTimer.Rejoin(group.groupId(), member.memberId()),
                 member.spec().rebalanceTimeoutMs());
     }
 
-    public static void synced(ConsumerGroup group, ConsumerMember member, Turn<GroupEvent> turn) {
+    public static void synced(ConsumerGroup group, ConsumerMember member, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.awaited().remove(member.memberId());
-        turn.cancel(new GroupTimer.Rejoin(group.groupId(), member.memberId()));
+        decisionBuilder.cancel(new GroupTimer.Rejoin(group.groupId(), member.memberId()));
     }
 
-    public void onSessionOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
+    public void onSessionOver(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.member(memberId)
-                .ifPresent(member ->
-                        remove(group, memberId, "sent no heartbeat for " + timeoutMs(group, member) + " ms", turn));
+                .ifPresent(member -> remove(
+                        group, memberId, "sent no heartbeat for " + timeoutMs(group, member) + " ms", decisionBuilder));
     }
 
     /** Fences a member that has not revoked its partitions within its rebalance timeout. */
-    public void onRevocationOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
+    public void onRevocationOver(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         group.member(memberId)
-                .filter(member -> member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS)
-                .ifPresent(member ->
-                        remove(group, memberId, "did not revoke its partitions within the rebalance timeout", turn));
+                .filter(member -> member.progress().phase() == ReconciliationState.UNREVOKED_PARTITIONS)
+                .ifPresent(member -> remove(
+                        group,
+                        memberId,
+                        "did not revoke its partitions within the rebalance timeout",
+                        decisionBuilder));
     }
 
     /** Fences a classic member that keeps heartbeating but does not rejoin or sync. */
-    public void onRejoinOver(ConsumerGroup group, String memberId, Turn<GroupEvent> turn) {
+    public void onRejoinOver(ConsumerGroup group, String memberId, DecisionBuilder<GroupEvent> decisionBuilder) {
         if (group.awaited().contains(memberId)) {
-            remove(group, memberId, "did not send a JoinGroup or SyncGroup request in time", turn);
+            remove(group, memberId, "did not send a JoinGroup or SyncGroup request in time", decisionBuilder);
         }
     }
 
-    private void remove(ConsumerGroup group, String memberId, String why, Turn<GroupEvent> turn) {
-        enrolment.remove(group, Map.of(memberId, RebalanceCause.trouble("member " + memberId + " " + why)), turn);
+    private void remove(ConsumerGroup group, String memberId, String why, DecisionBuilder<GroupEvent> decisionBuilder) {
+        enrolment.remove(
+                group, Map.of(memberId, RebalanceCause.trouble("member " + memberId + " " + why)), decisionBuilder);
     }
 
     /** Restarts the timeouts of all loaded members. */
-    public void loaded(ConsumerGroup group, Turn<GroupEvent> turn) {
+    public void loaded(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (ConsumerMember member : group.members()) {
-            start(group, member, turn);
-            if (member.progress().phase() == MemberPhase.UNREVOKED_PARTITIONS) {
-                watchRevocation(group, member, turn);
+            start(group, member, decisionBuilder);
+            if (member.progress().phase() == ReconciliationState.UNREVOKED_PARTITIONS) {
+                watchRevocation(group, member, decisionBuilder);
             }
         }
     }

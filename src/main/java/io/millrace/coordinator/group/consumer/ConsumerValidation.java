@@ -2,10 +2,10 @@ package io.millrace.coordinator.group.consumer;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import java.util.Optional;
 
 /** Rejects invalid consumer protocol heartbeats before any group is looked up. Stateless. */
@@ -15,16 +15,16 @@ public final class ConsumerValidation {
 
     private ConsumerValidation() {}
 
-    public static Optional<Refusal> refusalOf(ConsumerGroupHeartbeat heartbeat) {
+    public static Optional<OperationError> refusalOf(ConsumerGroupHeartbeat heartbeat) {
         String wrong = contradiction(heartbeat);
         if (!wrong.isEmpty()) {
-            return Optional.of(new Refusal(Reason.INVALID_REQUEST, wrong));
+            return Optional.of(new OperationError(Reason.INVALID_REQUEST, wrong));
         }
         Optional<String> assignor = heartbeat
                 .serverAssignor()
                 .filter(name -> !TargetAssignments.names().contains(name));
         if (assignor.isPresent()) {
-            return Optional.of(new Refusal(
+            return Optional.of(new OperationError(
                     Reason.UNSUPPORTED_ASSIGNOR,
                     "Assignor '" + assignor.get() + "' is not supported. Supported assignors: "
                             + String.join(", ", TargetAssignments.names()) + "."));
@@ -48,10 +48,10 @@ public final class ConsumerValidation {
         if (heartbeat.rackId().map(String::isEmpty).orElse(false)) {
             return "RackId can't be empty.";
         }
-        if (heartbeat.memberEpoch() < MemberProgress.AWAY) {
+        if (heartbeat.memberEpoch() < CurrentAssignment.AWAY) {
             return "MemberEpoch " + heartbeat.memberEpoch() + " is invalid.";
         }
-        if (heartbeat.memberEpoch() == MemberProgress.AWAY
+        if (heartbeat.memberEpoch() == CurrentAssignment.AWAY
                 && heartbeat.groupInstanceId().isEmpty()) {
             return "InstanceId can't be null when MemberEpoch is -2. Only a static member can leave temporarily.";
         }
@@ -71,12 +71,12 @@ public final class ConsumerValidation {
         return "";
     }
 
-    private static Optional<Refusal> syntax(String regex) {
+    private static Optional<OperationError> syntax(String regex) {
         try {
             Pattern.compile(regex);
             return Optional.empty();
         } catch (PatternSyntaxException e) {
-            return Optional.of(new Refusal(
+            return Optional.of(new OperationError(
                     Reason.INVALID_REGULAR_EXPRESSION,
                     "'" + regex + "' is not a valid RE2 regular expression: " + e.getDescription() + "."));
         }

@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.consumer;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.GroupEvent;
 
 /** Downgrades a consumer group in which only classic members remain. */
@@ -9,5 +9,5 @@ public interface Downgrade {
     boolean isDue(ConsumerGroup group);
 
     /** Emits the group as a classic group and starts a rebalance. */
-    void downgrade(ConsumerGroup group, String reason, Turn<GroupEvent> turn);
+    void downgrade(ConsumerGroup group, String reason, DecisionBuilder<GroupEvent> decisionBuilder);
 }

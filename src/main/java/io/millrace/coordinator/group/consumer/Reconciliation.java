@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.consumer;
 
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.assignor.PartitionSet;
-import io.millrace.coordinator.group.event.MemberPhase;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.CurrentAssignment;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
@@ -25,13 +25,13 @@ import java.util.function.BiPredicate;
  * @param owned the partitions that the member reports owning, or empty if not reported
  */
 record Reconciliation(
-        MemberProgress member,
+        CurrentAssignment member,
         int targetEpoch,
         PartitionSet target,
         BiPredicate<TopicId, Integer> free,
         Optional<PartitionSet> owned) {
 
-    MemberProgress next() {
+    CurrentAssignment next() {
         return switch (member.phase()) {
             case STABLE -> member.memberEpoch() == targetEpoch ? member : step(member.memberEpoch());
             case UNREVOKED_PARTITIONS -> mayOwnAnyOf(member.pendingRevocation()) ? member : step(targetEpoch);
@@ -39,18 +39,18 @@ record Reconciliation(
         };
     }
 
-    private MemberProgress step(int epochUntilRevoked) {
+    private CurrentAssignment step(int epochUntilRevoked) {
         PartitionSet kept = member.assigned().and(target);
         PartitionSet toRevoke = member.assigned().minus(target);
         if (!toRevoke.isEmpty() && mayOwnAnyOf(toRevoke)) {
-            return member.to(epochUntilRevoked, MemberPhase.UNREVOKED_PARTITIONS, kept, toRevoke);
+            return member.to(epochUntilRevoked, ReconciliationState.UNREVOKED_PARTITIONS, kept, toRevoke);
         }
         PartitionSet wanted = target.minus(kept);
         PartitionSet available = wanted.filter(free);
         boolean complete = available.equals(wanted);
         return member.to(
                 targetEpoch,
-                complete ? MemberPhase.STABLE : MemberPhase.UNRELEASED_PARTITIONS,
+                complete ? ReconciliationState.STABLE : ReconciliationState.UNRELEASED_PARTITIONS,
                 available.isEmpty() ? kept : kept.plus(available),
                 PartitionSet.EMPTY);
     }

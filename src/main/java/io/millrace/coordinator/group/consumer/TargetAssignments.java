@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.consumer;
 
 import io.millrace.common.TopicId;
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.assignor.Assignee;
 import io.millrace.coordinator.group.assignor.PartitionAssignor;
 import io.millrace.coordinator.group.assignor.PartitionRacks;
@@ -56,7 +56,7 @@ public final class TargetAssignments {
     }
 
     /** Computes the target assignment for the group epoch and persists the changes. */
-    void make(ConsumerGroup group, Turn<GroupEvent> turn) {
+    void make(ConsumerGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<TopicId, Integer> partitionCounts = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());
         for (ConsumerMember member : group.members()) {
@@ -74,9 +74,11 @@ public final class TargetAssignments {
         for (Assignee assignee : assignees) {
             PartitionSet target = targets.getOrDefault(assignee.memberId(), PartitionSet.EMPTY);
             if (!target.equals(assignee.current())) {
-                turn.emit(new ConsumerGroupEvent.TargetAssigned(group.groupId(), assignee.memberId(), target));
+                decisionBuilder.emit(
+                        new ConsumerGroupEvent.TargetAssigned(group.groupId(), assignee.memberId(), target));
             }
         }
-        turn.emit(new ConsumerGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), turn.nowMs()));
+        decisionBuilder.emit(
+                new ConsumerGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), decisionBuilder.nowMs()));
     }
 }

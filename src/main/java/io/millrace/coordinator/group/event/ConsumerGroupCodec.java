@@ -127,7 +127,7 @@ final class ConsumerGroupCodec {
         return write(new RecordWriter(VERSION, true), target).end().finish();
     }
 
-    private static ByteBuffer progressValue(MemberProgress progress) {
+    private static ByteBuffer progressValue(CurrentAssignment progress) {
         RecordWriter writer = new RecordWriter(VERSION, true)
                 .writeInt(progress.memberEpoch())
                 .writeInt(progress.previousEpoch())
@@ -217,15 +217,15 @@ final class ConsumerGroupCodec {
         return Optional.of(face);
     }
 
-    private static MemberProgress progress(RecordReader value) {
+    private static CurrentAssignment progress(RecordReader value) {
         int memberEpoch = value.readInt();
         int previousEpoch = value.readInt();
-        MemberPhase phase = MemberPhase.of(value.readByte());
+        ReconciliationState phase = ReconciliationState.of(value.readByte());
         Map<TopicId, Map<Integer, Integer>> since = new HashMap<>();
         PartitionSet assigned = partitions(value, memberEpoch, since);
         PartitionSet pending = partitions(value, memberEpoch, since);
         value.end();
-        return new MemberProgress(memberEpoch, previousEpoch, phase, assigned, pending, new AssignmentEpochs(since));
+        return new CurrentAssignment(memberEpoch, previousEpoch, phase, assigned, pending, new AssignmentEpochs(since));
     }
 
     /** Also collects the assignment epochs, which default to the member epoch if the record has none. */

@@ -32,7 +32,8 @@ public sealed interface ConsumerGroupEvent extends GroupEvent {
     record MemberTargetForgotten(String groupId, String memberId) implements ConsumerGroupEvent {}
 
     /** A member's current assignment moved toward its target. */
-    record MemberProgressed(String groupId, String memberId, MemberProgress progress) implements ConsumerGroupEvent {}
+    record MemberProgressed(String groupId, String memberId, CurrentAssignment progress)
+            implements ConsumerGroupEvent {}
 
     record MemberProgressForgotten(String groupId, String memberId) implements ConsumerGroupEvent {}
 }

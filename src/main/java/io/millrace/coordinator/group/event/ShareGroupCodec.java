@@ -73,7 +73,7 @@ final class ShareGroupCodec {
             RecordWriter value = new RecordWriter(VERSION, true)
                     .writeInt(told.epoch())
                     .writeInt(told.previousEpoch())
-                    .writeByte(MemberPhase.STABLE.code());
+                    .writeByte(ReconciliationState.STABLE.code());
             return new EncodedEvent(
                     key(TOLD, event, told.memberId()),
                     write(value, told.assigned()).end().finish());

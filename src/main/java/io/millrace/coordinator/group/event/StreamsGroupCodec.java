@@ -130,7 +130,7 @@ final class StreamsGroupCodec {
         return value.end().finish();
     }
 
-    private static ByteBuffer value(StreamsProgress progress) {
+    private static ByteBuffer value(CurrentTaskAssignment progress) {
         RecordWriter value = new RecordWriter(VERSION, true)
                 .writeInt(progress.memberEpoch())
                 .writeInt(progress.previousEpoch())
@@ -221,12 +221,12 @@ final class StreamsGroupCodec {
         return endpoint;
     }
 
-    private static StreamsProgress progress(RecordReader value) {
+    private static CurrentTaskAssignment progress(RecordReader value) {
         int memberEpoch = value.readInt();
         int previousEpoch = value.readInt();
-        MemberPhase phase = MemberPhase.ofStreams(value.readByte());
+        ReconciliationState phase = ReconciliationState.ofStreams(value.readByte());
         TasksCodec.Since since = new TasksCodec.Since(memberEpoch);
-        return new StreamsProgress(
+        return new CurrentTaskAssignment(
                 memberEpoch,
                 previousEpoch,
                 phase,

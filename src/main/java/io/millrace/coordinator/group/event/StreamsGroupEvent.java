@@ -64,7 +64,8 @@ public sealed interface StreamsGroupEvent extends GroupEvent {
     record MemberTargetForgotten(String groupId, String memberId) implements StreamsGroupEvent {}
 
     /** A member's current assignment moved toward its target. */
-    record MemberProgressed(String groupId, String memberId, StreamsProgress progress) implements StreamsGroupEvent {}
+    record MemberProgressed(String groupId, String memberId, CurrentTaskAssignment progress)
+            implements StreamsGroupEvent {}
 
     record MemberProgressForgotten(String groupId, String memberId) implements StreamsGroupEvent {}
 }

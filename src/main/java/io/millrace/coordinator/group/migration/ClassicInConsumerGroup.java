@@ -1,10 +1,10 @@
 package io.millrace.coordinator.group.migration;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.classic.ConsumerProtocol;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
@@ -12,17 +12,17 @@ import io.millrace.coordinator.group.classic.ProtocolVotes;
 import io.millrace.coordinator.group.command.Heartbeat;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.SyncGroup;
-import io.millrace.coordinator.group.consumer.ConsumerAdmission;
-import io.millrace.coordinator.group.consumer.ConsumerEnrolment;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerHeartbeats;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
+import io.millrace.coordinator.group.consumer.ConsumerMemberValidator;
+import io.millrace.coordinator.group.consumer.ConsumerMembership;
 import io.millrace.coordinator.group.consumer.ConsumerSessions;
 import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberPhase;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.event.ReconciliationState;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.MemberIds;
 import io.millrace.coordinator.group.shared.MigrationPolicy;
 import io.millrace.coordinator.group.shared.TopicNames;
@@ -37,7 +37,7 @@ import java.util.Optional;
 public final class ClassicInConsumerGroup {
     private final MigrationPolicy policy;
     private final ConsumerHeartbeats consumers;
-    private final ConsumerEnrolment enrolment;
+    private final ConsumerMembership enrolment;
     private final ConsumerSessions sessions;
     private final MemberIds memberIds;
     private final TopicNames names;
@@ -45,7 +45,7 @@ public final class ClassicInConsumerGroup {
     public ClassicInConsumerGroup(
             MigrationPolicy policy,
             ConsumerHeartbeats consumers,
-            ConsumerEnrolment enrolment,
+            ConsumerMembership enrolment,
             ConsumerSessions sessions,
             MemberIds memberIds,
             TopicNames names) {
@@ -57,25 +57,29 @@ public final class ClassicInConsumerGroup {
         this.names = names;
     }
 
-    void join(ConsumerGroup group, JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    void join(
+            ConsumerGroup group,
+            JoinGroup join,
+            ReplyToken<JoinGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         if (policy == MigrationPolicy.DISABLED && group.member(join.memberId()).isEmpty()) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Group " + group.groupId()
                             + " is a consumer group. Members that use the classic protocol cannot join it because"
                             + " group.consumer.migration.policy=disabled.");
         } else if (!speaksAsConsumer(join) || !agrees(group, join)) {
-            turn.refuse(replyTo, stranger(group));
+            decisionBuilder.refuse(replyTo, stranger(group));
         } else if (join.memberId().isEmpty()
                 && join.memberIdRequired()
                 && join.groupInstanceId().isEmpty()) {
-            turn.answer(replyTo, new JoinGroup.MemberIdAssigned(newId(join)));
+            decisionBuilder.answer(replyTo, new JoinGroup.MemberIdAssigned(newId(join)));
         } else {
             ConsumerProtocol.subscription(join.protocols().get(0).metadata())
                     .ifPresentOrElse(
-                            subscription -> enrol(group, join, subscription, replyTo, turn),
-                            () -> turn.refuse(replyTo, stranger(group)));
+                            subscription -> enrol(group, join, subscription, replyTo, decisionBuilder),
+                            () -> decisionBuilder.refuse(replyTo, stranger(group)));
         }
     }
 
@@ -84,8 +88,8 @@ public final class ClassicInConsumerGroup {
                 && !join.protocols().isEmpty();
     }
 
-    private static Refusal stranger(ConsumerGroup group) {
-        return new Refusal(
+    private static OperationError stranger(ConsumerGroup group) {
+        return new OperationError(
                 Reason.INCONSISTENT_GROUP_PROTOCOL,
                 "Group " + group.groupId()
                         + " is a consumer group. Only consumers that have an assignor in common with its classic"
@@ -112,21 +116,21 @@ public final class ClassicInConsumerGroup {
             JoinGroup join,
             ConsumerProtocol.Subscription subscription,
             ReplyToken<JoinGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> enrolled = enrolment.enrolClassic(
                 group,
                 join.memberId().isEmpty() ? newId(join) : join.memberId(),
                 join.memberId().isEmpty(),
                 spec(join, subscription),
-                turn);
+                decisionBuilder);
         if (enrolled instanceof Outcome.Refused<ConsumerMember> refused) {
-            turn.refuse(replyTo, refused.refusal());
+            decisionBuilder.refuse(replyTo, refused.refusal());
         } else if (enrolled instanceof Outcome.Done<ConsumerMember> member) {
             PartitionSet owned = names.byId(subscription.owned());
-            ConsumerMember after = consumers.proceed(group, member.value(), Optional.of(owned), turn);
-            ConsumerSessions.awaitSync(group, after, turn);
-            turn.answer(replyTo, joined(after));
-            enrolment.downgradeIfDue(group, turn);
+            ConsumerMember after = consumers.proceed(group, member.value(), Optional.of(owned), decisionBuilder);
+            ConsumerSessions.awaitSync(group, after, decisionBuilder);
+            decisionBuilder.answer(replyTo, joined(after));
+            enrolment.downgradeIfDue(group, decisionBuilder);
         }
     }
 
@@ -145,12 +149,16 @@ public final class ClassicInConsumerGroup {
         return member.spec().classic().orElseThrow().protocols().get(0).name();
     }
 
-    void sync(ConsumerGroup group, SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    void sync(
+            ConsumerGroup group,
+            SyncGroup sync,
+            ReplyToken<SyncGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> admission = admit(group, sync.memberId(), sync.groupInstanceId(), sync.generationId());
         if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            turn.refuse(replyTo, refused.refusal());
+            decisionBuilder.refuse(replyTo, refused.refusal());
         } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
-            sync(group, member.value(), sync, replyTo, turn);
+            sync(group, member.value(), sync, replyTo, decisionBuilder);
         }
     }
 
@@ -159,23 +167,23 @@ public final class ClassicInConsumerGroup {
             ConsumerMember member,
             SyncGroup sync,
             ReplyToken<SyncGroup.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         boolean inProtocol = sync.protocolType()
                         .map(ConsumerSubscription.PROTOCOL_TYPE::equals)
                         .orElse(true)
                 && sync.protocolName().map(protocolName(member)::equals).orElse(true);
         if (!inProtocol) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
                     Reason.INCONSISTENT_GROUP_PROTOCOL,
                     "Member " + member.memberId() + " of group " + group.groupId() + " uses protocol "
                             + protocolName(member) + ", which does not match the SyncGroup request.");
         } else if (isBehind(group, member)) {
-            tellToJoin(group, member, replyTo, turn);
+            tellToJoin(group, member, replyTo, decisionBuilder);
         } else {
-            ConsumerSessions.synced(group, member, turn);
-            sessions.start(group, member, turn);
-            turn.answer(
+            ConsumerSessions.synced(group, member, decisionBuilder);
+            sessions.start(group, member, decisionBuilder);
+            decisionBuilder.answer(
                     replyTo,
                     new SyncGroup.Reply(
                             ConsumerSubscription.PROTOCOL_TYPE,
@@ -186,17 +194,20 @@ public final class ClassicInConsumerGroup {
     }
 
     void heartbeat(
-            ConsumerGroup group, Heartbeat heartbeat, ReplyToken<Heartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
+            ConsumerGroup group,
+            Heartbeat heartbeat,
+            ReplyToken<Heartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Outcome<ConsumerMember> admission =
                 admit(group, heartbeat.memberId(), heartbeat.groupInstanceId(), heartbeat.generationId());
         if (admission instanceof Outcome.Refused<ConsumerMember> refused) {
-            turn.refuse(replyTo, refused.refusal());
+            decisionBuilder.refuse(replyTo, refused.refusal());
         } else if (admission instanceof Outcome.Done<ConsumerMember> member) {
-            sessions.start(group, member.value(), turn);
+            sessions.start(group, member.value(), decisionBuilder);
             if (hasToJoin(group, member.value())) {
-                tellToJoin(group, member.value(), replyTo, turn);
+                tellToJoin(group, member.value(), replyTo, decisionBuilder);
             } else {
-                turn.answer(replyTo, new Heartbeat.Reply());
+                decisionBuilder.answer(replyTo, new Heartbeat.Reply());
             }
         }
     }
@@ -204,7 +215,7 @@ public final class ClassicInConsumerGroup {
     /** A member that has just joined and must first revoke partitions is not behind: it rejoins after revoking them. */
     private static boolean isBehind(ConsumerGroup group, ConsumerMember member) {
         return group.groupEpoch() > member.progress().memberEpoch()
-                && member.progress().phase() != MemberPhase.UNREVOKED_PARTITIONS;
+                && member.progress().phase() != ReconciliationState.UNREVOKED_PARTITIONS;
     }
 
     private static boolean hasToJoin(ConsumerGroup group, ConsumerMember member) {
@@ -224,26 +235,29 @@ public final class ClassicInConsumerGroup {
     }
 
     private static void tellToJoin(
-            ConsumerGroup group, ConsumerMember member, ReplyToken<?> replyTo, Turn<GroupEvent> turn) {
-        ConsumerSessions.awaitJoin(group, member, turn);
-        turn.refuse(
+            ConsumerGroup group,
+            ConsumerMember member,
+            ReplyToken<?> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        ConsumerSessions.awaitJoin(group, member, decisionBuilder);
+        decisionBuilder.refuse(
                 replyTo,
-                new Refusal(
+                new OperationError(
                         Reason.REBALANCE_IN_PROGRESS,
                         "Group " + group.groupId() + " is rebalancing. The member must rejoin the group."));
     }
 
     private static Outcome<ConsumerMember> admit(
             ConsumerGroup group, String memberId, Optional<String> instanceId, int generationId) {
-        Outcome<ConsumerMember> known = ConsumerAdmission.known(group, memberId, instanceId);
+        Outcome<ConsumerMember> known = ConsumerMemberValidator.known(group, memberId, instanceId);
         boolean classic = known instanceof Outcome.Done<ConsumerMember> member
                 && member.value().spec().classic().isPresent();
         if (classic) {
-            return ConsumerAdmission.ofMember(group, memberId, generationId);
+            return ConsumerMemberValidator.ofMember(group, memberId, generationId);
         }
         return known instanceof Outcome.Refused<ConsumerMember>
                 ? known
-                : new Outcome.Refused<>(GroupRefusals.stranger(group.groupId(), memberId));
+                : new Outcome.Refused<>(GroupErrors.stranger(group.groupId(), memberId));
     }
 
     /** Returns the member metadata of a classic join request. */

@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.migration;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ClassicJoin;
 import io.millrace.coordinator.group.classic.ClassicLeave;
@@ -17,7 +17,7 @@ import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerLeave;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import java.util.Optional;
 
@@ -53,84 +53,90 @@ public final class ClassicRequests {
         this.consumerLeaves = consumerLeaves;
     }
 
-    public void join(JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void join(JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ConsumerGroup> inhabited = groups.consumer(join.groupId()).filter(group -> !group.isAbandoned());
-        Optional<Refusal> refusal = GroupRefusals.ofEmptyId(join.groupId()).or(() -> joins.admit(join));
+        Optional<OperationError> refusal = GroupErrors.ofEmptyId(join.groupId()).or(() -> joins.admit(join));
         if (refusal.isPresent()) {
-            turn.refuse(replyTo, refusal.get());
+            decisionBuilder.refuse(replyTo, refusal.get());
         } else if (inhabited.isPresent()) {
-            guests.join(inhabited.get(), join, replyTo, turn);
+            guests.join(inhabited.get(), join, replyTo, decisionBuilder);
         } else {
-            joinClassic(join, replyTo, turn);
+            joinClassic(join, replyTo, decisionBuilder);
         }
     }
 
-    private void joinClassic(JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Refusal> refusal = conversion.toClassic(join, turn);
+    private void joinClassic(
+            JoinGroup join, ReplyToken<JoinGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = conversion.toClassic(join, decisionBuilder);
         boolean strangerToNobody =
                 !join.memberId().isEmpty() && groups.byId(join.groupId()).isEmpty();
         if (refusal.isPresent()) {
-            turn.refuse(replyTo, refusal.get());
+            decisionBuilder.refuse(replyTo, refusal.get());
         } else if (strangerToNobody) {
-            turn.refuse(replyTo, GroupRefusals.stranger(join.groupId(), join.memberId()));
+            decisionBuilder.refuse(replyTo, GroupErrors.stranger(join.groupId(), join.memberId()));
         } else {
-            joins.join(groups.classicToJoin(join.groupId()), join, replyTo, turn);
+            joins.join(groups.classicToJoin(join.groupId()), join, replyTo, decisionBuilder);
         }
     }
 
-    public void sync(SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Refusal> refusal = admit(sync.groupId(), sync.memberId());
-        refusal.ifPresent(why -> turn.refuse(replyTo, why));
+    public void sync(SyncGroup sync, ReplyToken<SyncGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = admit(sync.groupId(), sync.memberId());
+        refusal.ifPresent(why -> decisionBuilder.refuse(replyTo, why));
         if (refusal.isEmpty()) {
-            groups.classic(sync.groupId()).ifPresent(group -> syncs.sync(group, sync, replyTo, turn));
-            groups.consumer(sync.groupId()).ifPresent(group -> guests.sync(group, sync, replyTo, turn));
+            groups.classic(sync.groupId()).ifPresent(group -> syncs.sync(group, sync, replyTo, decisionBuilder));
+            groups.consumer(sync.groupId()).ifPresent(group -> guests.sync(group, sync, replyTo, decisionBuilder));
         }
     }
 
-    public void heartbeat(Heartbeat heartbeat, ReplyToken<Heartbeat.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Refusal> refusal = admit(heartbeat.groupId(), heartbeat.memberId());
-        refusal.ifPresent(why -> turn.refuse(replyTo, why));
+    public void heartbeat(
+            Heartbeat heartbeat, ReplyToken<Heartbeat.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = admit(heartbeat.groupId(), heartbeat.memberId());
+        refusal.ifPresent(why -> decisionBuilder.refuse(replyTo, why));
         if (refusal.isEmpty()) {
-            groups.classic(heartbeat.groupId()).ifPresent(group -> sessions.heartbeat(group, heartbeat, replyTo, turn));
-            groups.consumer(heartbeat.groupId()).ifPresent(group -> guests.heartbeat(group, heartbeat, replyTo, turn));
+            groups.classic(heartbeat.groupId())
+                    .ifPresent(group -> sessions.heartbeat(group, heartbeat, replyTo, decisionBuilder));
+            groups.consumer(heartbeat.groupId())
+                    .ifPresent(group -> guests.heartbeat(group, heartbeat, replyTo, decisionBuilder));
         }
     }
 
-    private Optional<Refusal> admit(String groupId, String memberId) {
-        return GroupRefusals.ofEmptyId(groupId)
+    private Optional<OperationError> admit(String groupId, String memberId) {
+        return GroupErrors.ofEmptyId(groupId)
                 .or(() -> groups.classic(groupId).isEmpty()
                                 && groups.consumer(groupId).isEmpty()
-                        ? Optional.of(GroupRefusals.stranger(groupId, memberId))
+                        ? Optional.of(GroupErrors.stranger(groupId, memberId))
                         : Optional.empty());
     }
 
-    public void leave(LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, Turn<GroupEvent> turn) {
-        Optional<Refusal> refusal = GroupRefusals.ofEmptyId(leave.groupId());
+    public void leave(
+            LeaveGroup leave, ReplyToken<LeaveGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = GroupErrors.ofEmptyId(leave.groupId());
         Optional<ClassicGroup> group = groups.classic(leave.groupId());
         Optional<ConsumerGroup> consumerGroup = groups.consumer(leave.groupId());
         if (refusal.isPresent()) {
-            turn.refuse(replyTo, refusal.get());
+            decisionBuilder.refuse(replyTo, refusal.get());
         } else if (consumerGroup.isPresent()) {
-            consumerLeaves.leave(consumerGroup.get(), leave, replyTo, turn);
+            consumerLeaves.leave(consumerGroup.get(), leave, replyTo, decisionBuilder);
         } else if (group.isPresent()) {
-            leaves.leave(group.get(), leave, replyTo, turn);
+            leaves.leave(group.get(), leave, replyTo, decisionBuilder);
         } else {
-            turn.answer(replyTo, ClassicLeave.ofUnknownGroup(leave));
+            decisionBuilder.answer(replyTo, ClassicLeave.ofUnknownGroup(leave));
         }
     }
 
     /** An offset commit may count as a heartbeat. */
-    public void committed(OffsetCommit commit, Turn<GroupEvent> turn) {
-        groups.classic(commit.groupId()).ifPresent(group -> sessions.committed(group, commit, turn));
+    public void committed(OffsetCommit commit, DecisionBuilder<GroupEvent> decisionBuilder) {
+        groups.classic(commit.groupId()).ifPresent(group -> sessions.committed(group, commit, decisionBuilder));
     }
 
-    public void onSessionOver(GroupTimer.Session session, Turn<GroupEvent> turn) {
-        groups.classic(session.groupId()).ifPresent(group -> sessions.onSessionOver(group, session.memberId(), turn));
+    public void onSessionOver(GroupTimer.Session session, DecisionBuilder<GroupEvent> decisionBuilder) {
+        groups.classic(session.groupId())
+                .ifPresent(group -> sessions.onSessionOver(group, session.memberId(), decisionBuilder));
     }
 
     /** Starts the session of every loaded member, and makes a group that exceeds the size limit shrink. */
-    public void loaded(ClassicGroup group, Turn<GroupEvent> turn) {
-        sessions.loaded(group, turn);
-        joins.loaded(group, turn);
+    public void loaded(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        sessions.loaded(group, decisionBuilder);
+        joins.loaded(group, decisionBuilder);
     }
 }

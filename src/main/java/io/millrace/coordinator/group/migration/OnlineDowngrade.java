@@ -1,15 +1,15 @@
 package io.millrace.coordinator.group.migration;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ClassicMember;
 import io.millrace.coordinator.group.classic.ClassicRebalance;
 import io.millrace.coordinator.group.classic.ConsumerProtocol;
 import io.millrace.coordinator.group.classic.ConsumerSubscription;
 import io.millrace.coordinator.group.classic.ProtocolVotes;
-import io.millrace.coordinator.group.consumer.ConsumerEnrolment;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerMember;
+import io.millrace.coordinator.group.consumer.ConsumerMembership;
 import io.millrace.coordinator.group.consumer.Downgrade;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
 import io.millrace.coordinator.group.event.GroupEvent;
@@ -48,20 +48,20 @@ public final class OnlineDowngrade implements Downgrade {
     }
 
     @Override
-    public void downgrade(ConsumerGroup group, String reason, Turn<GroupEvent> turn) {
+    public void downgrade(ConsumerGroup group, String reason, DecisionBuilder<GroupEvent> decisionBuilder) {
         List<ClassicMember> members = new ArrayList<>();
         for (ConsumerMember member : List.copyOf(group.members())) {
             members.add(converted(member));
-            ConsumerEnrolment.drop(group, member.memberId(), turn);
+            ConsumerMembership.drop(group, member.memberId(), decisionBuilder);
         }
-        group.forgetting().forEach(turn::emit);
+        group.forgetting().forEach(decisionBuilder::emit);
         ClassicGroup classic = groups.classicToJoin(group.groupId());
         members.forEach(member -> classic.add(member, ConsumerSubscription.PROTOCOL_TYPE));
-        turn.emit(new GroupEvent.ClassicGroupStored(
-                group.groupId(), snapshot(members, group.groupEpoch(), turn.nowMs())));
+        decisionBuilder.emit(new GroupEvent.ClassicGroupStored(
+                group.groupId(), snapshot(members, group.groupEpoch(), decisionBuilder.nowMs())));
         classic.history().continueFrom(group.history());
-        members.forEach(member -> ClassicRebalance.startSession(classic, member, turn));
-        rebalance.membershipChanged(classic, RebalanceCause.wish(reason), turn);
+        members.forEach(member -> ClassicRebalance.startSession(classic, member, decisionBuilder));
+        rebalance.membershipChanged(classic, RebalanceCause.wish(reason), decisionBuilder);
     }
 
     private ClassicMember converted(ConsumerMember member) {

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.migration;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.classic.ClassicMember;
@@ -14,9 +14,9 @@ import io.millrace.coordinator.group.event.AssignmentEpochs;
 import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberPhase;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.shared.GroupSettings;
 import io.millrace.coordinator.group.shared.GroupTimer;
 import io.millrace.coordinator.group.shared.TopicNames;
@@ -40,10 +40,10 @@ public final class OnlineUpgrade {
     }
 
     /** Emits the converted group, or returns an error and emits nothing. */
-    Optional<Refusal> upgrade(ClassicGroup group, Turn<GroupEvent> turn) {
+    Optional<OperationError> upgrade(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         List<ConsumerMember> members = new ArrayList<>();
         PartitionSet taken = PartitionSet.EMPTY;
-        Optional<Refusal> refusal = admit(group);
+        Optional<OperationError> refusal = admit(group);
         for (ClassicMember member : group.members().all()) {
             Outcome<ConsumerMember> converted =
                     refusal.<Outcome<ConsumerMember>>map(Outcome.Refused::new).orElse(convert(group, member, taken));
@@ -54,13 +54,13 @@ public final class OnlineUpgrade {
                 taken = taken.plus(done.value().target());
             }
         }
-        stopClassic(group, turn);
-        begin(group, members, turn);
+        stopClassic(group, decisionBuilder);
+        begin(group, members, decisionBuilder);
         groups.consumerToJoin(group.groupId()).history().continueFrom(group.history());
         return Optional.empty();
     }
 
-    private Optional<Refusal> admit(ClassicGroup group) {
+    private Optional<OperationError> admit(ClassicGroup group) {
         if (!settings.migration().upgrades()) {
             return Optional.of(cannot(
                     group,
@@ -92,10 +92,10 @@ public final class OnlineUpgrade {
         }
         // The client-side assignor may have assigned a partition twice. The first member keeps it.
         PartitionSet own = names.byId(assignment.get().partitions()).minus(taken);
-        MemberProgress progress = new MemberProgress(
+        CurrentAssignment progress = new CurrentAssignment(
                 group.generationId(),
                 group.generationId(),
-                MemberPhase.STABLE,
+                ReconciliationState.STABLE,
                 own,
                 PartitionSet.EMPTY,
                 AssignmentEpochs.since(group.generationId(), own));
@@ -103,39 +103,42 @@ public final class OnlineUpgrade {
         return Outcome.done(new ConsumerMember(member.id(), spec, progress, own));
     }
 
-    private static Refusal cannot(ClassicGroup group, String why) {
-        return new Refusal(
+    private static OperationError cannot(ClassicGroup group, String why) {
+        return new OperationError(
                 Reason.GROUP_ID_NOT_FOUND,
                 "Cannot upgrade group " + group.groupId() + " to the consumer protocol because it " + why + ".");
     }
 
-    private static void stopClassic(ClassicGroup group, Turn<GroupEvent> turn) {
+    private static void stopClassic(ClassicGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         String why = "Group " + group.groupId()
                 + " is being upgraded to the consumer protocol. The member must rejoin the group.";
         for (ClassicMember member : group.members().all()) {
-            member.refuseJoin(Reason.REBALANCE_IN_PROGRESS, why, turn);
-            member.refuseSync(Reason.REBALANCE_IN_PROGRESS, why, turn);
+            member.refuseJoin(Reason.REBALANCE_IN_PROGRESS, why, decisionBuilder);
+            member.refuseSync(Reason.REBALANCE_IN_PROGRESS, why, decisionBuilder);
         }
-        turn.cancel(new GroupTimer.JoinPhase(group.groupId()));
-        turn.cancel(new GroupTimer.SyncPhase(group.groupId()));
+        decisionBuilder.cancel(new GroupTimer.JoinPhase(group.groupId()));
+        decisionBuilder.cancel(new GroupTimer.SyncPhase(group.groupId()));
         group.members()
                 .pendingJoins()
-                .forEach(memberId -> turn.cancel(new GroupTimer.Session(group.groupId(), memberId)));
-        group.forgetting().forEach(turn::emit);
+                .forEach(memberId -> decisionBuilder.cancel(new GroupTimer.Session(group.groupId(), memberId)));
+        group.forgetting().forEach(decisionBuilder::emit);
     }
 
-    private static void begin(ClassicGroup group, List<ConsumerMember> members, Turn<GroupEvent> turn) {
+    private static void begin(
+            ClassicGroup group, List<ConsumerMember> members, DecisionBuilder<GroupEvent> decisionBuilder) {
         String groupId = group.groupId();
-        turn.emit(new ConsumerGroupEvent.GroupEpoch(groupId, group.generationId(), 0));
+        decisionBuilder.emit(new ConsumerGroupEvent.GroupEpoch(groupId, group.generationId(), 0));
         for (ConsumerMember member : members) {
-            turn.emit(new ConsumerGroupEvent.MemberSpecified(groupId, member.memberId(), member.spec()));
-            turn.emit(new ConsumerGroupEvent.TargetAssigned(groupId, member.memberId(), member.target()));
-            turn.emit(new ConsumerGroupEvent.MemberProgressed(groupId, member.memberId(), member.progress()));
-            turn.schedule(
+            decisionBuilder.emit(new ConsumerGroupEvent.MemberSpecified(groupId, member.memberId(), member.spec()));
+            decisionBuilder.emit(new ConsumerGroupEvent.TargetAssigned(groupId, member.memberId(), member.target()));
+            decisionBuilder.emit(
+                    new ConsumerGroupEvent.MemberProgressed(groupId, member.memberId(), member.progress()));
+            decisionBuilder.schedule(
                     new GroupTimer.Session(groupId, member.memberId()),
                     member.spec().classic().orElseThrow().sessionTimeoutMs());
         }
-        turn.emit(new ConsumerGroupEvent.TargetEpoch(groupId, group.generationId(), turn.nowMs()));
+        decisionBuilder.emit(
+                new ConsumerGroupEvent.TargetEpoch(groupId, group.generationId(), decisionBuilder.nowMs()));
     }
 
     /** Converts the metadata of a classic member for the consumer group. */

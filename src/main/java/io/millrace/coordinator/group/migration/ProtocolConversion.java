@@ -1,12 +1,12 @@
 package io.millrace.coordinator.group.migration;
 
-import io.millrace.common.Refusal;
-import io.millrace.coordinator.Turn;
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.shared.Group;
-import io.millrace.coordinator.group.shared.GroupRefusals;
+import io.millrace.coordinator.group.shared.GroupErrors;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import java.util.Optional;
 
@@ -27,23 +27,23 @@ public final class ProtocolConversion {
     }
 
     /** Prepares the group for use as a consumer group, or returns an error. */
-    public Optional<Refusal> toConsumer(String groupId, Turn<GroupEvent> turn) {
+    public Optional<OperationError> toConsumer(String groupId, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<ClassicGroup> group = groups.classic(groupId);
         if (group.map(Group::isAbandoned).orElse(true)) {
-            group.ifPresent(abandoned -> abandoned.forgetting().forEach(turn::emit));
+            group.ifPresent(abandoned -> abandoned.forgetting().forEach(decisionBuilder::emit));
             return Optional.empty();
         }
-        return upgrade.upgrade(group.get(), turn);
+        return upgrade.upgrade(group.get(), decisionBuilder);
     }
 
     /** Prepares to replace an empty classic group with a streams group, or returns an error. */
-    public Optional<Refusal> toStreams(String groupId, Turn<GroupEvent> turn) {
+    public Optional<OperationError> toStreams(String groupId, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<Group> group = groups.byId(groupId).filter(known -> !(known instanceof StreamsGroup));
         if (group.isPresent()
                 && !(group.get() instanceof ClassicGroup && group.get().isAbandoned())) {
             return group.map(ProtocolConversion::inTheWay);
         }
-        group.ifPresent(abandoned -> abandoned.forgetting().forEach(turn::emit));
+        group.ifPresent(abandoned -> abandoned.forgetting().forEach(decisionBuilder::emit));
         return Optional.empty();
     }
 
@@ -51,10 +51,10 @@ public final class ProtocolConversion {
      * Classic Streams instances do not send LeaveGroup, so the error tells the user how long to wait after stopping
      * them.
      */
-    private static Refusal inTheWay(Group group) {
-        Refusal otherType = StreamsGroup.otherType(group);
+    private static OperationError inTheWay(Group group) {
+        OperationError otherType = StreamsGroup.otherType(group);
         return group instanceof ClassicGroup classic && isApplication(classic)
-                ? new Refusal(
+                ? new OperationError(
                         otherType.reason(),
                         otherType.message()
                                 + " The application still has instances that use the classic protocol. Stop all of them. This"
@@ -69,13 +69,13 @@ public final class ProtocolConversion {
     }
 
     /** Prepares to replace an empty group with a classic group. Rejects a join that claims an existing member ID. */
-    Optional<Refusal> toClassic(JoinGroup join, Turn<GroupEvent> turn) {
+    Optional<OperationError> toClassic(JoinGroup join, DecisionBuilder<GroupEvent> decisionBuilder) {
         Optional<? extends Group> abandoned =
                 groups.consumer(join.groupId()).<Group>map(group -> group).or(() -> groups.streams(join.groupId()));
         if (abandoned.isPresent() && !join.memberId().isEmpty()) {
-            return Optional.of(GroupRefusals.stranger(join.groupId(), join.memberId()));
+            return Optional.of(GroupErrors.stranger(join.groupId(), join.memberId()));
         }
-        abandoned.ifPresent(group -> group.forgetting().forEach(turn::emit));
+        abandoned.ifPresent(group -> group.forgetting().forEach(decisionBuilder::emit));
         return Optional.empty();
     }
 }

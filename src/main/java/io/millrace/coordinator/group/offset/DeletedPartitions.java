@@ -2,9 +2,9 @@ package io.millrace.coordinator.group.offset;
 
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
-import io.millrace.coordinator.group.command.ForgetPartitions;
+import io.millrace.coordinator.group.command.DeletePartitionOffsets;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.shared.Group;
@@ -38,7 +38,7 @@ public final class DeletedPartitions {
 
     private static final class Deletion {
 
-        private final ReplyToken<ForgetPartitions.Reply> replyTo;
+        private final ReplyToken<DeletePartitionOffsets.Reply> replyTo;
         private final Map<TopicPartition, TopicId> partitions = new HashMap<>();
         private final Set<String> topics = new HashSet<>();
 
@@ -47,7 +47,7 @@ public final class DeletedPartitions {
 
         private int count;
 
-        private Deletion(ReplyToken<ForgetPartitions.Reply> replyTo) {
+        private Deletion(ReplyToken<DeletePartitionOffsets.Reply> replyTo) {
             this.replyTo = replyTo;
         }
     }
@@ -58,25 +58,28 @@ public final class DeletedPartitions {
     }
 
     /** Responds when the last offset is deleted. */
-    public void forget(ForgetPartitions forget, ReplyToken<ForgetPartitions.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void forget(
+            DeletePartitionOffsets forget,
+            ReplyToken<DeletePartitionOffsets.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Deletion deletion = new Deletion(replyTo);
         boolean anyPending = !offsets.groupsWithPending().isEmpty();
-        for (ForgetPartitions.Deleted deleted : forget.partitions()) {
+        for (DeletePartitionOffsets.Deleted deleted : forget.partitions()) {
             if (anyPending || offsets.refersTo(deleted.partition().topic(), deleted.topicId())) {
                 deletion.partitions.put(deleted.partition(), deleted.topicId());
                 deletion.topics.add(deleted.partition().topic());
             }
         }
         if (deletion.partitions.isEmpty()) {
-            turn.answer(replyTo, new ForgetPartitions.Reply(0));
+            decisionBuilder.answer(replyTo, new DeletePartitionOffsets.Reply(0));
         } else {
             deletions.add(deletion);
-            run(turn);
+            run(decisionBuilder);
         }
     }
 
     /** Runs one slice. */
-    public void run(Turn<GroupEvent> turn) {
+    public void run(DecisionBuilder<GroupEvent> decisionBuilder) {
         Deletion deletion = deletions.peek();
         if (deletion == null) {
             return;
@@ -89,13 +92,13 @@ public final class DeletedPartitions {
         while (groupIds.hasNext() && deletion.count < maxCount && examined < SLICE_EXAMINED) {
             String groupId = groupIds.next();
             examined += 1 + offsets.count(groupId);
-            forget(groupId, deletion, turn);
+            forget(groupId, deletion, decisionBuilder);
         }
         if (!groupIds.hasNext()) {
-            turn.answer(deletions.remove().replyTo, new ForgetPartitions.Reply(deletion.count));
+            decisionBuilder.answer(deletions.remove().replyTo, new DeletePartitionOffsets.Reply(deletion.count));
         }
         if (!deletions.isEmpty()) {
-            turn.schedule(new GroupTimer.DeletedTopics(), 0);
+            decisionBuilder.schedule(new GroupTimer.DeletedTopics(), 0);
         }
     }
 
@@ -107,11 +110,11 @@ public final class DeletedPartitions {
                 : List.copyOf(offsets.groupsWithPending());
     }
 
-    private void forget(String groupId, Deletion deletion, Turn<GroupEvent> turn) {
+    private void forget(String groupId, Deletion deletion, DecisionBuilder<GroupEvent> decisionBuilder) {
         for (TopicPartition partition : offsets.partitionsOf(groupId, deletion.topics::contains)) {
             TopicId deletedId = deletion.partitions.get(partition);
             if (deletedId != null && !isOfNewerTopic(groupId, partition, deletedId)) {
-                turn.emit(new GroupEvent.OffsetForgotten(groupId, partition));
+                decisionBuilder.emit(new GroupEvent.OffsetForgotten(groupId, partition));
                 deletion.count++;
             }
         }

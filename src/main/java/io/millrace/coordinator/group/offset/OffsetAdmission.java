@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.offset;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.CoordinatorHeap.Growth;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -17,8 +17,8 @@ final class OffsetAdmission {
 
     private final OffsetCommit commit;
     private final CommittedOffsets offsets;
-    private final Optional<Refusal> ofExisting;
-    private final Optional<Refusal> ofNew;
+    private final Optional<OperationError> ofExisting;
+    private final Optional<OperationError> ofNew;
 
     OffsetAdmission(OffsetCommit commit, Optional<? extends Group> group, CommittedOffsets offsets, HeapShare heap) {
         this.commit = commit;
@@ -49,7 +49,7 @@ final class OffsetAdmission {
                                 + groupId));
     }
 
-    Optional<Refusal> refusalOf(OffsetCommit.Position position) {
+    Optional<OperationError> refusalOf(OffsetCommit.Position position) {
         if (ofExisting.isEmpty() && ofNew.isEmpty()) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.offset;
 
 import io.millrace.common.TopicPartition;
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.shared.Group;
@@ -79,29 +79,29 @@ public final class OffsetExpiry {
     }
 
     /** Runs one slice of a check. */
-    public void run(Turn<GroupEvent> turn) {
-        checkBeganMs = Math.min(checkBeganMs, turn.nowMs());
+    public void run(DecisionBuilder<GroupEvent> decisionBuilder) {
+        checkBeganMs = Math.min(checkBeganMs, decisionBuilder.nowMs());
         int events = 0;
         int examined = 0;
         while (!schedule.isEmpty() && schedule.first().atMs() <= checkBeganMs) {
             if (events >= SLICE_EVENTS || examined >= SLICE_EXAMINED) {
-                turn.schedule(new GroupTimer.OffsetExpiry(), 0);
+                decisionBuilder.schedule(new GroupTimer.OffsetExpiry(), 0);
                 return;
             }
             String groupId = schedule.first().groupId();
             examined += 1 + offsets.count(groupId);
-            events += expire(groups.byId(groupId).orElseThrow(), SLICE_EVENTS - events, turn);
+            events += expire(groups.byId(groupId).orElseThrow(), SLICE_EVENTS - events, decisionBuilder);
         }
         checkBeganMs = NEVER;
-        scheduleNext(turn);
+        scheduleNext(decisionBuilder);
     }
 
-    public void scheduleNext(Turn<GroupEvent> turn) {
-        turn.schedule(new GroupTimer.OffsetExpiry(), settings.retentionCheckIntervalMs());
+    public void scheduleNext(DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.schedule(new GroupTimer.OffsetExpiry(), settings.retentionCheckIntervalMs());
     }
 
     /** Returns the number of events. The group stays due if more of its offsets have expired than the budget allows. */
-    private int expire(Group group, int budget, Turn<GroupEvent> turn) {
+    private int expire(Group group, int budget, DecisionBuilder<GroupEvent> decisionBuilder) {
         String groupId = group.groupId();
         Map<String, Boolean> subscribed = new HashMap<>();
         List<TopicPartition> expired = new ArrayList<>();
@@ -109,7 +109,7 @@ public final class OffsetExpiry {
         offsets.forEach(
                 groupId, topic -> !subscribed.computeIfAbsent(topic, group::isSubscribedTo), (partition, committed) -> {
                     long expiresMs = offsets.hasPending(groupId, partition) ? NEVER : expiresMs(group, committed);
-                    if (expiresMs <= turn.nowMs()) {
+                    if (expiresMs <= decisionBuilder.nowMs()) {
                         expired.add(partition);
                     } else {
                         nextMs[0] = Math.min(nextMs[0], expiresMs);
@@ -117,7 +117,7 @@ public final class OffsetExpiry {
                 });
         expired.stream()
                 .limit(budget)
-                .forEach(partition -> turn.emit(new GroupEvent.OffsetForgotten(groupId, partition)));
+                .forEach(partition -> decisionBuilder.emit(new GroupEvent.OffsetForgotten(groupId, partition)));
         if (expired.size() > budget) {
             return budget;
         }
@@ -127,7 +127,7 @@ public final class OffsetExpiry {
             return expired.size();
         }
         List<GroupEvent> forgetting = group.forgetting();
-        forgetting.forEach(turn::emit);
+        forgetting.forEach(decisionBuilder::emit);
         return expired.size() + forgetting.size();
     }
 

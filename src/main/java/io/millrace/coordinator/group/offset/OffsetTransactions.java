@@ -1,10 +1,10 @@
 package io.millrace.coordinator.group.offset;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
-import io.millrace.coordinator.group.command.EndOffsets;
+import io.millrace.coordinator.group.command.EndOffsetTransaction;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetTransaction;
 import io.millrace.coordinator.group.command.TransactionVerified;
@@ -26,7 +26,7 @@ import java.util.OptionalInt;
  * verification result is valid only if none of the producer's transactions has ended since it was requested.
  */
 public final class OffsetTransactions {
-    private final OffsetDecisions decisions;
+    private final OffsetCommandHandler decisions;
     private final CommittedOffsets offsets;
     private final Map<Producer, Queue> waiting = new LinkedHashMap<>();
     private long attempts;
@@ -47,7 +47,7 @@ public final class OffsetTransactions {
         }
     }
 
-    public OffsetTransactions(OffsetDecisions decisions, CommittedOffsets offsets) {
+    public OffsetTransactions(OffsetCommandHandler decisions, CommittedOffsets offsets) {
         this.decisions = decisions;
         this.offsets = offsets;
     }
@@ -56,25 +56,25 @@ public final class OffsetTransactions {
             OffsetCommit commit,
             OffsetTransaction transaction,
             ReplyToken<OffsetCommit.Reply> replyTo,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Producer producer = new Producer(transaction.producerId(), transaction.producerEpoch());
         Queue queue = waiting.get(producer);
         if (queue == null) {
             if (pendingEpoch(producer.id()).equals(OptionalInt.of(producer.epoch()))) {
-                decisions.commit(commit, replyTo, turn);
+                decisions.commit(commit, replyTo, decisionBuilder);
                 return;
             }
             queue = new Queue(transaction);
             waiting.put(producer, queue);
-            ask(queue, turn);
+            ask(queue, decisionBuilder);
         }
         queue.commits.add(new Waiting(commit, replyTo));
     }
 
-    private void ask(Queue queue, Turn<GroupEvent> turn) {
+    private void ask(Queue queue, DecisionBuilder<GroupEvent> decisionBuilder) {
         queue.attempt = ++attempts;
         queue.outdated = false;
-        turn.effect(new VerifyTransaction(queue.transaction, queue.attempt));
+        decisionBuilder.effect(new VerifyTransaction(queue.transaction, queue.attempt));
     }
 
     private OptionalInt pendingEpoch(long producerId) {
@@ -82,64 +82,69 @@ public final class OffsetTransactions {
     }
 
     public void verified(
-            TransactionVerified verified, ReplyToken<TransactionVerified.Reply> replyTo, Turn<GroupEvent> turn) {
-        turn.answer(replyTo, new TransactionVerified.Reply());
+            TransactionVerified verified,
+            ReplyToken<TransactionVerified.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.answer(replyTo, new TransactionVerified.Reply());
         Producer producer = new Producer(verified.producerId(), verified.producerEpoch());
         Queue queue = waiting.get(producer);
         if (queue == null || queue.attempt != verified.attempt()) {
             return;
         }
         if (queue.outdated && verified.refusal().isEmpty()) {
-            ask(queue, turn);
+            ask(queue, decisionBuilder);
             return;
         }
         waiting.remove(producer);
-        Optional<Refusal> refusal = verified.refusal().or(() -> otherEpochOpen(producer));
+        Optional<OperationError> refusal = verified.refusal().or(() -> otherEpochOpen(producer));
         for (Waiting commit : queue.commits) {
             if (refusal.isPresent()) {
-                turn.refuse(commit.replyTo(), refusal.get());
+                decisionBuilder.refuse(commit.replyTo(), refusal.get());
             } else {
-                decisions.commit(commit.commit(), commit.replyTo(), turn);
+                decisions.commit(commit.commit(), commit.replyTo(), decisionBuilder);
             }
         }
     }
 
     /** The log would reject the append, failing every other decision in the same iteration too. */
-    private Optional<Refusal> otherEpochOpen(Producer producer) {
+    private Optional<OperationError> otherEpochOpen(Producer producer) {
         OptionalInt pending = pendingEpoch(producer.id());
         return pending.isEmpty() || pending.getAsInt() == producer.epoch()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(new OperationError(
                         Reason.INVALID_TXN_STATE,
                         "Producer " + producer.id() + " cannot commit offsets with epoch " + producer.epoch()
                                 + " while its transaction with epoch " + pending.getAsInt() + " is open."));
     }
 
     /** Ends a transaction idempotently. If nothing is pending, it has already ended or had no offsets here. */
-    public void end(EndOffsets end, ReplyToken<EndOffsets.Reply> replyTo, Turn<GroupEvent> turn) {
+    public void end(
+            EndOffsetTransaction end,
+            ReplyToken<EndOffsetTransaction.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         waiting.forEach((producer, queue) -> queue.outdated |= producer.id() == end.producerId());
         OptionalInt pending = pendingEpoch(end.producerId());
         boolean late = pending.isEmpty() || (end.bumped() && end.producerEpoch() <= pending.getAsInt());
         if (late) {
-            turn.answer(replyTo, new EndOffsets.Reply());
+            decisionBuilder.answer(replyTo, new EndOffsetTransaction.Reply());
         } else if (end.producerEpoch() < pending.getAsInt()) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
-                    new Refusal(
+                    new OperationError(
                             Reason.INVALID_PRODUCER_EPOCH,
                             "Producer " + end.producerId() + " committed offsets with epoch " + pending.getAsInt()
                                     + ", but the transaction marker has epoch " + end.producerEpoch() + "."));
         } else if (end.coordinatorEpoch() < offsets.coordinatorEpoch(end.producerId())) {
-            turn.refuse(
+            decisionBuilder.refuse(
                     replyTo,
-                    new Refusal(
+                    new OperationError(
                             Reason.TRANSACTION_COORDINATOR_FENCED,
                             "The transaction marker for producer " + end.producerId() + " has coordinator epoch "
                                     + end.coordinatorEpoch() + ", which is older than that of a previous marker."));
         } else {
-            turn.emit(new GroupEvent.TransactionEnded(
+            decisionBuilder.emit(new GroupEvent.TransactionEnded(
                     end.producerId(), end.producerEpoch(), end.coordinatorEpoch(), end.commit()));
-            turn.answer(replyTo, new EndOffsets.Reply());
+            decisionBuilder.answer(replyTo, new EndOffsetTransaction.Reply());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.share;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
@@ -59,7 +59,7 @@ public final class ShareGroup implements Group {
     private boolean hasAllStates;
 
     /** The error and time of the last rejected initialization. Soft state. */
-    private Optional<Refusal> statesRejected = Optional.empty();
+    private Optional<OperationError> statesRejected = Optional.empty();
 
     private long statesRejectedMs;
 
@@ -71,10 +71,10 @@ public final class ShareGroup implements Group {
      * Returns an error if the group has another type. A group keeps its type while it exists, even if only offsets
      * remain.
      */
-    public static Optional<Refusal> otherType(Optional<Group> known) {
+    public static Optional<OperationError> otherType(Optional<Group> known) {
         return known.filter(group -> !(group instanceof ShareGroup))
-                .map(group ->
-                        new Refusal(Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a share group."));
+                .map(group -> new OperationError(
+                        Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a share group."));
     }
 
     public void apply(ShareGroupEvent event) {
@@ -162,13 +162,13 @@ public final class ShareGroup implements Group {
         hasAllStates = true;
     }
 
-    public void rejectStates(Refusal why, long nowMs) {
+    public void rejectStates(OperationError why, long nowMs) {
         statesRejected = Optional.of(why);
         statesRejectedMs = nowMs;
     }
 
     /** Returns the error of a recently rejected initialization. */
-    public Optional<Refusal> statesRejected(long nowMs) {
+    public Optional<OperationError> statesRejected(long nowMs) {
         return Math.abs(nowMs - statesRejectedMs) < STATES_RETRY_MS ? statesRejected : Optional.empty();
     }
 
@@ -240,38 +240,38 @@ public final class ShareGroup implements Group {
         return subscriptions.contains(topic);
     }
 
-    private Refusal keepsNoOffsets() {
-        return new Refusal(
+    private OperationError keepsNoOffsets() {
+        return new OperationError(
                 Reason.GROUP_ID_NOT_FOUND,
                 "Group " + groupId
                         + " is a share group. Share groups acknowledge records instead of committing offsets.");
     }
 
     @Override
-    public Optional<Refusal> admitCommit(OffsetCommit commit) {
+    public Optional<OperationError> admitCommit(OffsetCommit commit) {
         return Optional.of(keepsNoOffsets());
     }
 
     @Override
-    public Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
+    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
         return Optional.of(keepsNoOffsets());
     }
 
     @Override
-    public Optional<Refusal> admitFetch(OffsetFetch fetch) {
+    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
         return Optional.of(keepsNoOffsets());
     }
 
     @Override
-    public Optional<Refusal> admitOffsetDelete() {
+    public Optional<OperationError> admitOffsetDelete() {
         return Optional.of(keepsNoOffsets());
     }
 
     @Override
-    public Optional<Refusal> admitDelete() {
+    public Optional<OperationError> admitDelete() {
         return members.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(new OperationError(
                         Reason.NON_EMPTY_GROUP,
                         "Group " + groupId + " is not empty. Stop its members before deleting it."));
     }

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.share;
 
 import io.millrace.common.TopicId;
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.assignor.Assignee;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.assignor.SimpleAssignor;
@@ -28,7 +28,7 @@ public final class ShareTargets {
     }
 
     /** Computes the target assignment for the group epoch and persists the changes. */
-    public void make(ShareGroup group, Turn<GroupEvent> turn) {
+    public void make(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<TopicId, Set<Integer>> partitions = new LinkedHashMap<>();
         List<Assignee> assignees = new ArrayList<>(group.members().size());
         for (ShareMember member : group.members()) {
@@ -49,11 +49,11 @@ public final class ShareTargets {
         for (Assignee assignee : assignees) {
             PartitionSet target = targets.getOrDefault(assignee.memberId(), PartitionSet.EMPTY);
             if (!target.equals(assignee.current())) {
-                turn.emit(new ShareGroupEvent.TargetAssigned(group.groupId(), assignee.memberId(), target));
+                decisionBuilder.emit(new ShareGroupEvent.TargetAssigned(group.groupId(), assignee.memberId(), target));
             }
         }
         // An empty assignment must not delay the next one by the assignment interval.
-        long madeMs = partitions.isEmpty() ? 0 : turn.nowMs();
-        turn.emit(new ShareGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), madeMs));
+        long madeMs = partitions.isEmpty() ? 0 : decisionBuilder.nowMs();
+        decisionBuilder.emit(new ShareGroupEvent.TargetEpoch(group.groupId(), group.groupEpoch(), madeMs));
     }
 }

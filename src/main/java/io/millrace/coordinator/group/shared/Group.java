@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.shared;
 
-import io.millrace.common.Refusal;
+import io.millrace.common.OperationError;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.event.CommittedOffset;
@@ -28,17 +28,17 @@ public interface Group {
     boolean isSubscribedTo(String topic);
 
     /** Rejects an offset commit from an unknown or fenced member. */
-    Optional<Refusal> admitCommit(OffsetCommit commit);
+    Optional<OperationError> admitCommit(OffsetCommit commit);
 
     /** Validates one partition of a commit that has passed {@link #admitCommit}. */
-    Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position);
+    Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position);
 
     /** Rejects an offset fetch from a client that wrongly claims membership. */
-    Optional<Refusal> admitFetch(OffsetFetch fetch);
+    Optional<OperationError> admitFetch(OffsetFetch fetch);
 
-    Optional<Refusal> admitOffsetDelete();
+    Optional<OperationError> admitOffsetDelete();
 
-    Optional<Refusal> admitDelete();
+    Optional<OperationError> admitDelete();
 
     /** Returns the wall-clock time since which a committed offset has been unused, or empty if it is in use. */
     Optional<Long> unusedSinceMs(CommittedOffset committed);

@@ -39,7 +39,7 @@ public record GroupSettings(Classic classic, Consumer consumer, Offsets offsets,
     }
 
     /**
-     * Streams groups (KIP-1071), except for their {@link StreamsRules}.
+     * Streams groups (KIP-1071), except for their {@link StreamsGroupConfig}.
      *
      * @param maxSize {@code group.streams.max.size}
      */

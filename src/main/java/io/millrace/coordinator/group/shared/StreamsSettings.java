@@ -6,5 +6,5 @@ package io.millrace.coordinator.group.shared;
  */
 @FunctionalInterface
 public interface StreamsSettings {
-    StreamsRules of(String groupId);
+    StreamsGroupConfig of(String groupId);
 }

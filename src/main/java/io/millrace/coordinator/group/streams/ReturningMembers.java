@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.task.TaskId;
 import java.util.Collections;
 import java.util.HashMap;
@@ -87,7 +87,7 @@ final class ReturningMembers {
     }
 
     /** Whether the next assignment waits for a restarting instance. */
-    boolean areAwaited(StreamsGroup group, TopologyPlan plan, StreamsRules rules, long nowMs) {
+    boolean areAwaited(StreamsGroup group, TopologyPlan plan, StreamsGroupConfig rules, long nowMs) {
         long delayMs = rules.rejoinDelayMs();
         boolean inTime = firstChangeMs != NEVER
                 && nowMs >= firstChangeMs

@@ -5,7 +5,7 @@ import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.DescribedMember;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.shared.TopicCatalog;
-import io.millrace.coordinator.group.task.StickyTasks;
+import io.millrace.coordinator.group.task.StreamsTaskAssignor;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ public final class StreamsDescriptions {
                 group.stateLabel(),
                 group.groupEpoch(),
                 group.targetEpoch(),
-                StickyTasks.NAME,
+                StreamsTaskAssignor.NAME,
                 plan.filter(TopologyPlan::isReady).map(TopologyPlan::topology).or(group::topology),
                 plan.flatMap(TopologyPlan::problem).stream().toList(),
                 members(group),

@@ -1,15 +1,15 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
 import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberPhase;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
-import io.millrace.coordinator.group.event.StreamsProgress;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.shared.Group;
 import io.millrace.coordinator.group.shared.GroupSizes;
@@ -42,7 +42,7 @@ public final class StreamsGroup implements Group {
     private final String groupId;
     private final MemberTable<StreamsMember> members = new MemberTable<>(StreamsMember::heapBytes);
     private final RebalanceLog history = new RebalanceLog();
-    private final StreamsMoment moment = new StreamsMoment();
+    private final StreamsSoftState moment = new StreamsSoftState();
     private Optional<StreamsTopology> topology = Optional.empty();
     private StreamsGroupEvent.GroupEpoch latest;
     private int targetEpoch = NO_TARGET;
@@ -55,8 +55,8 @@ public final class StreamsGroup implements Group {
     }
 
     /** Returns the error for an existing group of another type. */
-    public static Refusal otherType(Group group) {
-        return new Refusal(Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a streams group.");
+    public static OperationError otherType(Group group) {
+        return new OperationError(Reason.GROUP_ID_NOT_FOUND, "Group " + group.groupId() + " is not a streams group.");
     }
 
     public void apply(StreamsGroupEvent event) {
@@ -93,7 +93,7 @@ public final class StreamsGroup implements Group {
         } else if (event instanceof StreamsGroupEvent.MemberTargetForgotten target) {
             members.update(target.memberId(), member -> member.with(Tasks.NONE));
         } else if (event instanceof StreamsGroupEvent.MemberProgressForgotten progress) {
-            members.update(progress.memberId(), member -> member.with(StreamsProgress.NEW));
+            members.update(progress.memberId(), member -> member.with(CurrentTaskAssignment.NEW));
         }
     }
 
@@ -121,7 +121,7 @@ public final class StreamsGroup implements Group {
     }
 
     /** Returns the group's mutable soft state. */
-    StreamsMoment moment() {
+    StreamsSoftState moment() {
         return moment;
     }
 
@@ -200,7 +200,7 @@ public final class StreamsGroup implements Group {
     }
 
     private boolean isSettled(StreamsMember member) {
-        return member.progress().phase() == MemberPhase.STABLE
+        return member.progress().phase() == ReconciliationState.STABLE
                 && member.progress().memberEpoch() == targetEpoch;
     }
 
@@ -216,30 +216,30 @@ public final class StreamsGroup implements Group {
     }
 
     @Override
-    public Optional<Refusal> admitCommit(OffsetCommit commit) {
-        return StreamsAdmission.refusalOf(this, commit);
+    public Optional<OperationError> admitCommit(OffsetCommit commit) {
+        return StreamsMemberValidator.refusalOf(this, commit);
     }
 
     @Override
-    public Optional<Refusal> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
-        return StreamsAdmission.refusalOf(this, commit, position);
+    public Optional<OperationError> admitPosition(OffsetCommit commit, OffsetCommit.Position position) {
+        return StreamsMemberValidator.refusalOf(this, commit, position);
     }
 
     @Override
-    public Optional<Refusal> admitFetch(OffsetFetch fetch) {
-        return StreamsAdmission.refusalOf(this, fetch);
+    public Optional<OperationError> admitFetch(OffsetFetch fetch) {
+        return StreamsMemberValidator.refusalOf(this, fetch);
     }
 
     @Override
-    public Optional<Refusal> admitOffsetDelete() {
+    public Optional<OperationError> admitOffsetDelete() {
         return Optional.empty();
     }
 
     @Override
-    public Optional<Refusal> admitDelete() {
+    public Optional<OperationError> admitDelete() {
         return members.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Refusal(
+                : Optional.of(new OperationError(
                         Reason.NON_EMPTY_GROUP,
                         "Group " + groupId + " is not empty. Stop the application before deleting the group."));
     }

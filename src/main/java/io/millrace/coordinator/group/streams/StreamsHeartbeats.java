@@ -1,19 +1,19 @@
 package io.millrace.coordinator.group.streams;
 
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
-import io.millrace.coordinator.Turn;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
+import io.millrace.coordinator.group.event.CurrentAssignment;
+import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.event.MemberPhase;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
-import io.millrace.coordinator.group.event.StreamsProgress;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.shared.RebalanceCause;
-import io.millrace.coordinator.group.shared.StreamsRules;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
 import io.millrace.coordinator.group.shared.StreamsSettings;
 import io.millrace.coordinator.group.shared.TopicCatalog;
 import io.millrace.coordinator.group.task.Tasks;
@@ -28,13 +28,13 @@ import java.util.Optional;
 public final class StreamsHeartbeats {
     private final StreamsSettings settings;
     private final TopicCatalog catalog;
-    private final StreamsEnrolment enrolment;
+    private final StreamsMembership enrolment;
     private final StreamsSessions sessions;
 
     public StreamsHeartbeats(int maxSize, StreamsSettings settings, TopicCatalog catalog) {
         this.settings = settings;
         this.catalog = catalog;
-        this.enrolment = new StreamsEnrolment(maxSize);
+        this.enrolment = new StreamsMembership(maxSize);
         this.sessions = new StreamsSessions(settings, enrolment);
     }
 
@@ -46,18 +46,22 @@ public final class StreamsHeartbeats {
             StreamsGroup group,
             StreamsGroupHeartbeat heartbeat,
             ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
-            Turn<GroupEvent> turn) {
-        turn.conclude(
-                replyTo, enrolment.find(group, heartbeat).flatMap(known -> proceed(group, known, heartbeat, turn)));
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.conclude(
+                replyTo,
+                enrolment.find(group, heartbeat).flatMap(known -> proceed(group, known, heartbeat, decisionBuilder)));
     }
 
     /** All validation happens before any event is emitted. */
     private Outcome<StreamsGroupHeartbeat.Reply> proceed(
-            StreamsGroup group, Optional<StreamsMember> known, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
+            StreamsGroup group,
+            Optional<StreamsMember> known,
+            StreamsGroupHeartbeat heartbeat,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         return topologyOf(group, heartbeat).flatMap(topology -> {
             long hash = group.moment().hashOf(topology, catalog);
             return group.moment().planOf(topology, hash, catalog).flatMap(plan -> {
-                Optional<Refusal> noTasks = StreamsAdmission.refusalOf(plan, heartbeat.owned());
+                Optional<OperationError> noTasks = StreamsMemberValidator.refusalOf(plan, heartbeat.owned());
                 if (noTasks.isPresent()) {
                     return new Outcome.Refused<>(noTasks.get());
                 }
@@ -65,7 +69,7 @@ public final class StreamsHeartbeats {
                 return Outcome.done(
                         topicsFirst
                                 ? StreamsGroupHeartbeat.Reply.missing(heartbeat.memberId(), plan.missing())
-                                : proceed(group, known, heartbeat, topology, plan, turn));
+                                : proceed(group, known, heartbeat, topology, plan, decisionBuilder));
             });
         });
     }
@@ -101,48 +105,48 @@ public final class StreamsHeartbeats {
             StreamsGroupHeartbeat heartbeat,
             StreamsTopology topology,
             TopologyPlan plan,
-            Turn<GroupEvent> turn) {
-        StreamsRules rules = settings.of(group.groupId());
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        StreamsGroupConfig rules = settings.of(group.groupId());
         if (known.isEmpty()) {
-            group.moment().joined(group.members().isEmpty(), turn.nowMs());
-            group.moment().returning().joining(group, heartbeat.processId().orElse(""), turn.nowMs());
+            group.moment().joined(group.members().isEmpty(), decisionBuilder.nowMs());
+            group.moment().returning().joining(group, heartbeat.processId().orElse(""), decisionBuilder.nowMs());
         }
         group.moment().returning().resolved(heartbeat.memberId());
         List<RebalanceCause> causes = new ArrayList<>();
         boolean otherTopology = !group.topology().equals(Optional.of(topology));
         if (otherTopology) {
-            turn.emit(new StreamsGroupEvent.TopologyStored(group.groupId(), topology));
+            decisionBuilder.emit(new StreamsGroupEvent.TopologyStored(group.groupId(), topology));
         }
         Tasks before = known.map(member -> member.progress().assigned()).orElse(Tasks.NONE);
         boolean hadEndpoint = known.flatMap(member -> member.spec().endpoint()).isPresent();
-        enrolment.enrol(group, known, heartbeat, turn).ifPresent(causes::add);
+        enrolment.enrol(group, known, heartbeat, decisionBuilder).ifPresent(causes::add);
         if (otherTopology) {
             causes.add(RebalanceCause.wish("the topology changed"));
         }
         group.moment().note(heartbeat.memberId(), heartbeat.progress(), topology);
-        changeEpoch(group, topology, plan, rules, causes, turn);
-        if (group.wantsTarget() && !isDelayed(group, plan, rules, turn.nowMs())) {
-            StreamsTargets.make(group, plan, rules, turn);
+        changeEpoch(group, topology, plan, rules, causes, decisionBuilder);
+        if (group.wantsTarget() && !isDelayed(group, plan, rules, decisionBuilder.nowMs())) {
+            StreamsTargets.make(group, plan, rules, decisionBuilder);
             if (plan.isReady()) {
                 group.moment().hasGrown();
                 group.moment().returning().assigned(group, plan);
             }
         }
-        StreamsMember member = reconcile(group, heartbeat, turn);
-        sessions.start(group, member.memberId(), turn);
+        StreamsMember member = reconcile(group, heartbeat, decisionBuilder);
+        sessions.start(group, member.memberId(), decisionBuilder);
         if (heartbeat.shutdown()) {
             group.moment().shutDown(member.memberId());
         }
         if (group.history().isRebalancing() && group.stateLabel().equals("Stable")) {
             group.moment().returning().stable(group);
-            group.history().finish(group.groupEpoch(), group.members().size(), turn.nowMs());
+            group.history().finish(group.groupEpoch(), group.members().size(), decisionBuilder.nowMs());
         }
         boolean changed = !member.progress().assigned().equals(before);
         boolean hasEndpoint = member.spec().endpoint().isPresent();
         if (hadEndpoint != hasEndpoint || (hasEndpoint && changed)) {
             group.moment().endpointsChanged();
         }
-        return new StreamsAnswer(group, member, plan, rules, turn.nowMs())
+        return new StreamsResponseBuilder(group, member, plan, rules, decisionBuilder.nowMs())
                 .to(heartbeat, changed || mayNotKnow(known, member, heartbeat), catalog);
     }
 
@@ -164,9 +168,9 @@ public final class StreamsHeartbeats {
             StreamsGroup group,
             StreamsTopology topology,
             TopologyPlan plan,
-            StreamsRules rules,
+            StreamsGroupConfig rules,
             List<RebalanceCause> causes,
-            Turn<GroupEvent> turn) {
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         StreamsGroupEvent.GroupEpoch latest = group.latest();
         long hash = group.moment().hashOf(topology, catalog);
         int ready = plan.isReady() ? topology.epoch() : StreamsGroup.NO_TOPOLOGY;
@@ -184,33 +188,35 @@ public final class StreamsHeartbeats {
             if (latest.epoch() == 0) {
                 causes.subList(1, causes.size()).clear(); // Everything differs for a new group.
             }
-            causes.forEach(cause -> group.history().note(cause, turn.nowMs()));
-            turn.emit(new StreamsGroupEvent.GroupEpoch(
+            causes.forEach(cause -> group.history().note(cause, decisionBuilder.nowMs()));
+            decisionBuilder.emit(new StreamsGroupEvent.GroupEpoch(
                     group.groupId(), group.nextEpoch(), hash, ready, rules.assignmentConfigs()));
         }
     }
 
-    static boolean isDelayed(StreamsGroup group, TopologyPlan plan, StreamsRules rules, long nowMs) {
+    static boolean isDelayed(StreamsGroup group, TopologyPlan plan, StreamsGroupConfig rules, long nowMs) {
         return !group.mayHaveTarget(nowMs, rules.assignmentIntervalMs())
                 || (plan.isReady() && group.moment().isGrowing(nowMs, rules.initialDelayMs(), rules.initialQuietMs()))
                 || (plan.isReady() && group.moment().returning().areAwaited(group, plan, rules, nowMs));
     }
 
-    private StreamsMember reconcile(StreamsGroup group, StreamsGroupHeartbeat heartbeat, Turn<GroupEvent> turn) {
+    private StreamsMember reconcile(
+            StreamsGroup group, StreamsGroupHeartbeat heartbeat, DecisionBuilder<GroupEvent> decisionBuilder) {
         StreamsMember member = group.member(heartbeat.memberId()).orElseThrow();
-        if (member.progress().phase() == MemberPhase.STABLE && member.progress().memberEpoch() == group.targetEpoch()) {
+        if (member.progress().phase() == ReconciliationState.STABLE
+                && member.progress().memberEpoch() == group.targetEpoch()) {
             return member; // The common case, which must avoid indexing the tasks of all members.
         }
         boolean joins = heartbeat.memberEpoch() == StreamsGroupHeartbeat.JOINS;
-        StreamsProgress next = new TaskReconciliation(
+        CurrentTaskAssignment next = new TaskReconciliation(
                         member,
                         group.targetEpoch(),
                         new TaskHolders(group.members()),
                         joins ? Optional.of(Tasks.NONE) : heartbeat.owned())
                 .next();
         if (!next.equals(member.progress())) {
-            turn.emit(new StreamsGroupEvent.MemberProgressed(group.groupId(), member.memberId(), next));
-            sessions.watchRevocation(group, member.with(next), turn);
+            decisionBuilder.emit(new StreamsGroupEvent.MemberProgressed(group.groupId(), member.memberId(), next));
+            sessions.watchRevocation(group, member.with(next), decisionBuilder);
         }
         return member.with(next);
     }
@@ -220,25 +226,30 @@ public final class StreamsHeartbeats {
             StreamsGroup group,
             StreamsGroupHeartbeat heartbeat,
             ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
-            Turn<GroupEvent> turn) {
-        Outcome<StreamsMember> known = StreamsAdmission.known(group, heartbeat.memberId(), heartbeat.instanceId());
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        Outcome<StreamsMember> known =
+                StreamsMemberValidator.known(group, heartbeat.memberId(), heartbeat.instanceId());
         if (known instanceof Outcome.Done<StreamsMember> done) {
             StreamsMember member = done.value();
             if (heartbeat.shutdown()) {
                 group.moment().shutDown(member.memberId());
             }
-            if (heartbeat.memberEpoch() == MemberProgress.AWAY) {
-                StreamsProgress resting = member.progress().resting(MemberProgress.AWAY);
-                turn.emit(new StreamsGroupEvent.MemberProgressed(group.groupId(), member.memberId(), resting));
-                sessions.watchRevocation(group, member.with(resting), turn);
-                sessions.start(group, member.memberId(), turn);
+            if (heartbeat.memberEpoch() == CurrentAssignment.AWAY) {
+                CurrentTaskAssignment resting = member.progress().resting(CurrentAssignment.AWAY);
+                decisionBuilder.emit(
+                        new StreamsGroupEvent.MemberProgressed(group.groupId(), member.memberId(), resting));
+                sessions.watchRevocation(group, member.with(resting), decisionBuilder);
+                sessions.start(group, member.memberId(), decisionBuilder);
             } else {
-                group.moment().returning().leaving(group, member, true, turn.nowMs());
+                group.moment().returning().leaving(group, member, true, decisionBuilder.nowMs());
                 enrolment.remove(
-                        group, member.memberId(), RebalanceCause.wish("member " + member.memberId() + " left"), turn);
+                        group,
+                        member.memberId(),
+                        RebalanceCause.wish("member " + member.memberId() + " left"),
+                        decisionBuilder);
             }
         }
-        turn.conclude(
+        decisionBuilder.conclude(
                 replyTo,
                 known.map(
                         member -> StreamsGroupHeartbeat.Reply.farewell(heartbeat.memberId(), heartbeat.memberEpoch())));

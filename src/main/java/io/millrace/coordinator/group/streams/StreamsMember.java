@@ -1,8 +1,8 @@
 package io.millrace.coordinator.group.streams;
 
 import io.millrace.coordinator.HeapSizes;
+import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
-import io.millrace.coordinator.group.event.StreamsProgress;
 import io.millrace.coordinator.group.shared.GroupSizes;
 import io.millrace.coordinator.group.task.Tasks;
 
@@ -11,20 +11,20 @@ import io.millrace.coordinator.group.task.Tasks;
  *
  * @param target its target assignment
  */
-public record StreamsMember(String memberId, StreamsMemberSpec spec, StreamsProgress progress, Tasks target) {
+public record StreamsMember(String memberId, StreamsMemberSpec spec, CurrentTaskAssignment progress, Tasks target) {
     /** The sorted maps of its tags and epochs, and its share of the group's soft state. */
     private static final int EXTRA_BYTES = 350;
 
     /** Creates a placeholder for a member that has been only partly replayed from a compacted log. */
     static StreamsMember unknown(String memberId) {
-        return new StreamsMember(memberId, StreamsMemberSpec.UNKNOWN, StreamsProgress.NEW, Tasks.NONE);
+        return new StreamsMember(memberId, StreamsMemberSpec.UNKNOWN, CurrentTaskAssignment.NEW, Tasks.NONE);
     }
 
     StreamsMember with(StreamsMemberSpec newSpec) {
         return new StreamsMember(memberId, newSpec, progress, target);
     }
 
-    StreamsMember with(StreamsProgress newProgress) {
+    StreamsMember with(CurrentTaskAssignment newProgress) {
         return new StreamsMember(memberId, spec, newProgress, target);
     }
 

@@ -1,13 +1,13 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.coordinator.Turn;
+import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.TaskMove;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
-import io.millrace.coordinator.group.shared.StreamsRules;
-import io.millrace.coordinator.group.task.StickyTasks;
+import io.millrace.coordinator.group.shared.StreamsGroupConfig;
+import io.millrace.coordinator.group.task.StreamsTaskAssignor;
+import io.millrace.coordinator.group.task.TaskAssignee;
 import io.millrace.coordinator.group.task.TaskId;
-import io.millrace.coordinator.group.task.TaskRunner;
 import io.millrace.coordinator.group.task.Tasks;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,10 +21,14 @@ final class StreamsTargets {
     private StreamsTargets() {}
 
     /** Computes the target assignment for the group epoch and persists the changes. */
-    static void make(StreamsGroup group, TopologyPlan plan, StreamsRules rules, Turn<GroupEvent> turn) {
+    static void make(
+            StreamsGroup group,
+            TopologyPlan plan,
+            StreamsGroupConfig rules,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
         Map<String, Map<TaskId, Long>> states = statesByProcess(group);
-        List<TaskRunner> runners = group.members().stream()
-                .map(member -> new TaskRunner(
+        List<TaskAssignee> runners = group.members().stream()
+                .map(member -> new TaskAssignee(
                         member.memberId(),
                         member.spec().processId(),
                         member.spec().tags(),
@@ -32,17 +36,17 @@ final class StreamsTargets {
                         states.getOrDefault(member.spec().processId(), Map.of())))
                 .toList();
         Map<String, Tasks> targets =
-                StickyTasks.assign(runners, plan.tasks(), rules.standbyReplicas(), rules.rackTags());
-        group.moment().moved(moves(runners, targets, turn.nowMs()));
-        for (TaskRunner runner : runners) {
+                StreamsTaskAssignor.assign(runners, plan.tasks(), rules.standbyReplicas(), rules.rackTags());
+        group.moment().moved(moves(runners, targets, decisionBuilder.nowMs()));
+        for (TaskAssignee runner : runners) {
             Tasks target = targets.getOrDefault(runner.memberId(), Tasks.NONE);
             if (!target.equals(runner.current())) {
-                turn.emit(new StreamsGroupEvent.TargetAssigned(group.groupId(), runner.memberId(), target));
+                decisionBuilder.emit(new StreamsGroupEvent.TargetAssigned(group.groupId(), runner.memberId(), target));
             }
         }
         // An empty assignment must not delay the next one by the assignment interval.
-        turn.emit(new StreamsGroupEvent.TargetEpoch(
-                group.groupId(), group.groupEpoch(), plan.isReady() ? turn.nowMs() : 0));
+        decisionBuilder.emit(new StreamsGroupEvent.TargetEpoch(
+                group.groupId(), group.groupEpoch(), plan.isReady() ? decisionBuilder.nowMs() : 0));
     }
 
     /** Returns the local state of each process: the tasks that its members report, run, or ran before a restart. */
@@ -53,12 +57,12 @@ final class StreamsTargets {
             group.moment()
                     .offsets(member.memberId())
                     .forEach((task, offset) -> own.merge(task, Math.max(0, offset), Math::max));
-            member.running().active().forEach(task -> own.put(task, TaskRunner.CAUGHT_UP));
+            member.running().active().forEach(task -> own.put(task, TaskAssignee.CAUGHT_UP));
         }
         group.moment().returning().lastProcesses().forEach((task, processId) -> {
             Map<TaskId, Long> own = states.get(processId);
             if (own != null) {
-                own.put(task, TaskRunner.CAUGHT_UP);
+                own.put(task, TaskAssignee.CAUGHT_UP);
             }
         });
         // Immutable, so that the members of a process share one map.
@@ -66,18 +70,18 @@ final class StreamsTargets {
         return states;
     }
 
-    private static List<TaskMove> moves(List<TaskRunner> runners, Map<String, Tasks> targets, long nowMs) {
-        Map<TaskId, TaskRunner> before = new HashMap<>();
+    private static List<TaskMove> moves(List<TaskAssignee> runners, Map<String, Tasks> targets, long nowMs) {
+        Map<TaskId, TaskAssignee> before = new HashMap<>();
         runners.forEach(runner -> runner.current().active().forEach(task -> before.put(task, runner)));
         List<TaskMove> moves = new ArrayList<>();
-        for (TaskRunner runner : runners) {
+        for (TaskAssignee runner : runners) {
             for (TaskId task :
                     targets.getOrDefault(runner.memberId(), Tasks.NONE).active()) {
-                TaskRunner holder = before.get(task);
+                TaskAssignee holder = before.get(task);
                 if (holder == null || !holder.equals(runner)) {
                     moves.add(new TaskMove(
                             task,
-                            Optional.ofNullable(holder).map(TaskRunner::memberId),
+                            Optional.ofNullable(holder).map(TaskAssignee::memberId),
                             runner.memberId(),
                             nowMs,
                             why(task, holder, runner, targets)));
@@ -87,7 +91,8 @@ final class StreamsTargets {
         return moves;
     }
 
-    private static String why(TaskId task, @Nullable TaskRunner holder, TaskRunner taker, Map<String, Tasks> targets) {
+    private static String why(
+            TaskId task, @Nullable TaskAssignee holder, TaskAssignee taker, Map<String, Tasks> targets) {
         String there =
                 taker.current().standby().contains(task) || taker.states().containsKey(task)
                         ? " and has local state for the task"

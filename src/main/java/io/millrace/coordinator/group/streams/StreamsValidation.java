@@ -1,9 +1,9 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.common.Refusal;
-import io.millrace.common.Refusal.Reason;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat;
-import io.millrace.coordinator.group.event.MemberProgress;
+import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.Copartitioned;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
@@ -17,10 +17,10 @@ import java.util.Set;
 public final class StreamsValidation {
     private StreamsValidation() {}
 
-    public static Optional<Refusal> refusalOf(StreamsGroupHeartbeat heartbeat) {
+    public static Optional<OperationError> refusalOf(StreamsGroupHeartbeat heartbeat) {
         String wrong = contradiction(heartbeat);
         if (!wrong.isEmpty()) {
-            return Optional.of(new Refusal(Reason.INVALID_REQUEST, wrong));
+            return Optional.of(new OperationError(Reason.INVALID_REQUEST, wrong));
         }
         return heartbeat.topology().flatMap(StreamsValidation::refusalOf);
     }
@@ -38,10 +38,10 @@ public final class StreamsValidation {
         if (heartbeat.rackId().map(String::isBlank).orElse(false)) {
             return "RackId can't be empty.";
         }
-        if (heartbeat.memberEpoch() < MemberProgress.AWAY) {
+        if (heartbeat.memberEpoch() < CurrentAssignment.AWAY) {
             return "MemberEpoch is " + heartbeat.memberEpoch() + ", but must be greater than or equal to -2.";
         }
-        if (heartbeat.memberEpoch() == MemberProgress.AWAY
+        if (heartbeat.memberEpoch() == CurrentAssignment.AWAY
                 && heartbeat.instanceId().isEmpty()) {
             return "InstanceId can't be null. Only a static member can leave temporarily.";
         }
@@ -61,11 +61,11 @@ public final class StreamsValidation {
         return join.topology().isEmpty() ? "Topology must be non-null when (re-)joining." : "";
     }
 
-    private static Optional<Refusal> refusalOf(StreamsTopology topology) {
+    private static Optional<OperationError> refusalOf(StreamsTopology topology) {
         Set<String> ids = new HashSet<>();
         for (Subtopology part : topology.subtopologies()) {
             if (!part.sourcePatterns().isEmpty()) {
-                return Optional.of(new Refusal(
+                return Optional.of(new OperationError(
                         Reason.INVALID_REQUEST,
                         "Regular expressions for source topics are not supported yet. List the topics by name, or run"
                                 + " the application with group.protocol=classic."));
@@ -74,11 +74,12 @@ public final class StreamsValidation {
                     ? "Subtopology " + part.id() + " is defined more than once."
                     : contradiction(part);
             if (!wrong.isEmpty()) {
-                return Optional.of(new Refusal(Reason.STREAMS_INVALID_TOPOLOGY, wrong));
+                return Optional.of(new OperationError(Reason.STREAMS_INVALID_TOPOLOGY, wrong));
             }
         }
         return topology.epoch() < 0
-                ? Optional.of(new Refusal(Reason.STREAMS_INVALID_TOPOLOGY, "Topology epoch must be non-negative."))
+                ? Optional.of(
+                        new OperationError(Reason.STREAMS_INVALID_TOPOLOGY, "Topology epoch must be non-negative."))
                 : Optional.empty();
     }
 

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.coordinator.group.event.MemberPhase;
-import io.millrace.coordinator.group.event.StreamsProgress;
+import io.millrace.coordinator.group.event.CurrentTaskAssignment;
+import io.millrace.coordinator.group.event.ReconciliationState;
 import io.millrace.coordinator.group.task.TaskId;
 import io.millrace.coordinator.group.task.Tasks;
 import java.util.Optional;
@@ -26,8 +26,8 @@ import java.util.TreeSet;
  */
 record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders holders, Optional<Tasks> owned) {
 
-    StreamsProgress next() {
-        StreamsProgress progress = member.progress();
+    CurrentTaskAssignment next() {
+        CurrentTaskAssignment progress = member.progress();
         return switch (progress.phase()) {
             case STABLE -> progress.memberEpoch() == targetEpoch ? progress : step(progress.memberEpoch());
             case UNREVOKED_PARTITIONS -> mayRunAnyOf(progress.pendingRevocation()) ? progress : step(targetEpoch);
@@ -35,7 +35,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
         };
     }
 
-    private StreamsProgress step(int epochUntilRevoked) {
+    private CurrentTaskAssignment step(int epochUntilRevoked) {
         Tasks assigned = member.progress().assigned();
         Tasks target = member.target();
         Tasks kept = assigned.and(target);
@@ -44,7 +44,8 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
                 new Tasks(leaving.active(), without(leaving.standby(), target), without(leaving.warmup(), target));
         Tasks rolesKept = rolesKept(assigned, target, kept);
         if (!toRevoke.isEmpty() && mayRunAnyOf(toRevoke)) {
-            return member.progress().to(epochUntilRevoked, MemberPhase.UNREVOKED_PARTITIONS, rolesKept, toRevoke);
+            return member.progress()
+                    .to(epochUntilRevoked, ReconciliationState.UNREVOKED_PARTITIONS, rolesKept, toRevoke);
         }
         SortedSet<TaskId> active = new TreeSet<>(kept.active());
         SortedSet<TaskId> standby = new TreeSet<>(rolesKept.standby());
@@ -66,7 +67,7 @@ record TaskReconciliation(StreamsMember member, int targetEpoch, TaskHolders hol
         return member.progress()
                 .to(
                         targetEpoch,
-                        complete ? MemberPhase.STABLE : MemberPhase.UNRELEASED_PARTITIONS,
+                        complete ? ReconciliationState.STABLE : ReconciliationState.UNRELEASED_PARTITIONS,
                         new Tasks(active, standby, warmup),
                         Tasks.NONE);
     }

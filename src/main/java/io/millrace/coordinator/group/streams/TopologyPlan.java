@@ -1,14 +1,14 @@
 package io.millrace.coordinator.group.streams;
 
+import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.common.Refusal.Reason;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Hindrance;
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.Status;
 import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
 import io.millrace.coordinator.group.shared.TopicCatalog;
-import io.millrace.coordinator.group.task.TaskSpace;
+import io.millrace.coordinator.group.task.TopologyTasks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * @param problem the reason why there are no tasks
  * @param missing the internal topics to create
  */
-record TopologyPlan(StreamsTopology topology, TaskSpace tasks, Optional<Status> problem, List<InternalTopic> missing) {
+record TopologyPlan(
+        StreamsTopology topology, TopologyTasks tasks, Optional<Status> problem, List<InternalTopic> missing) {
     private static final int MOST_NAMED = 3;
 
     TopologyPlan {
@@ -77,17 +78,17 @@ record TopologyPlan(StreamsTopology topology, TaskSpace tasks, Optional<Status> 
                                 + " kafka-streams-application-reset.sh, or use a different application.id.");
             }
         }
-        SortedMap<String, TaskSpace.Part> parts = new TreeMap<>();
+        SortedMap<String, TopologyTasks.Part> parts = new TreeMap<>();
         topology.subtopologies()
                 .forEach(part -> parts.put(
                         part.id(),
-                        new TaskSpace.Part(
+                        new TopologyTasks.Part(
                                 counts.tasksOf(part), !part.changelogs().isEmpty())));
         return missing.isEmpty()
-                ? new TopologyPlan(topology, new TaskSpace(parts), Optional.empty(), List.of())
+                ? new TopologyPlan(topology, new TopologyTasks(parts), Optional.empty(), List.of())
                 : new TopologyPlan(
                         topology,
-                        TaskSpace.NONE,
+                        TopologyTasks.NONE,
                         Optional.of(new Status(
                                 Hindrance.MISSING_INTERNAL_TOPICS,
                                 "Internal topics are missing: " + named(missing.keySet()))),
@@ -126,7 +127,7 @@ record TopologyPlan(StreamsTopology topology, TaskSpace tasks, Optional<Status> 
     }
 
     private static TopologyPlan hindered(StreamsTopology topology, Hindrance hindrance, String detail) {
-        return new TopologyPlan(topology, TaskSpace.NONE, Optional.of(new Status(hindrance, detail)), List.of());
+        return new TopologyPlan(topology, TopologyTasks.NONE, Optional.of(new Status(hindrance, detail)), List.of());
     }
 
     private static String named(Collection<String> topics) {

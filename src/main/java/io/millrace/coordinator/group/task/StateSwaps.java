@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.task;
 
-import io.millrace.coordinator.group.task.Crew.Hand;
+import io.millrace.coordinator.group.task.AssignmentState.Hand;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -33,8 +33,8 @@ final class StateSwaps {
 
     private record Move(TaskId task, Hand from) {}
 
-    void improve(Crew crew) {
-        for (Hand hand : crew.hands()) {
+    void improve(AssignmentState assignmentState) {
+        for (Hand hand : assignmentState.hands()) {
             // Members from which a search found no way back are not searched again, which keeps this linear for each
             // member.
             Map<String, Map<Hand, Move>> searched = new HashMap<>();

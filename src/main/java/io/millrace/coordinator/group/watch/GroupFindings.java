@@ -29,7 +29,7 @@ final class GroupFindings {
 
     private final AlertRules rules;
     private final Map<TopicPartition, RetentionForecast> forecasts = new HashMap<>();
-    private final PoisonSigns poison = new PoisonSigns();
+    private final PoisonPillDetector poison = new PoisonPillDetector();
 
     private final StallDetector stalls;
     private long lookedMs = -1;

@@ -140,10 +140,10 @@ public final class LagHistory {
      * Returns a group's history in the matching topics, with the partitions that had the highest lag at the latest
      * check.
      */
-    public LagCourse of(String groupId, int mostPartitions, Predicate<String> topics) {
+    public LagSeries of(String groupId, int mostPartitions, Predicate<String> topics) {
         Rings rings = groups.get(groupId);
         if (rings == null) {
-            return LagCourse.NONE;
+            return LagSeries.NONE;
         }
         List<Integer> places = new ArrayList<>();
         for (long look = Math.max(0, lookCount - timesMs.length); look < rings.written; look++) {
@@ -166,7 +166,7 @@ public final class LagHistory {
                         places.stream()
                                 .map(place -> known(ring.getValue()[place]))
                                 .toList()));
-        return new LagCourse(
+        return new LagSeries(
                 places.stream().map(place -> timesMs[place]).toList(),
                 places.stream()
                         .map(place -> whole ? rings.sum[place] : sum(seen, place))

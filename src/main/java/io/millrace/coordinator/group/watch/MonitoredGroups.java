@@ -124,7 +124,7 @@ public final class MonitoredGroups {
     }
 
     /** See {@link LagHistory#of}. */
-    public LagCourse history(String groupId, int mostPartitions, Predicate<String> topics) {
+    public LagSeries history(String groupId, int mostPartitions, Predicate<String> topics) {
         return history.of(groupId, mostPartitions, topics);
     }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.millrace.filter.Payloads;
 import io.millrace.http.ProblemCode;
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -72,8 +72,8 @@ public record FieldPath(String text, boolean ofKey, List<Object> steps) {
         }
     }
 
-    private static RequestRefused refused(String text) {
-        return new RequestRefused(
+    private static RequestRejectedException refused(String text) {
+        return new RequestRejectedException(
                 ProblemCode.BAD_PARAMETER,
                 "fields=" + text + " must be a comma-separated list of at most " + MAX_PATHS
                         + " key or value fields, such as value.price,value[\"first name\"].");

@@ -72,7 +72,7 @@ public final class RecordView extends RecordJson {
         }
         headers(json, record.headers(), shortBytes);
         batch(json, batch, record);
-        Optional<String> meaning = OwnRecords.meaning(topic, record);
+        Optional<String> meaning = InternalRecordDecoder.meaning(topic, record);
         if (meaning.isPresent()) {
             json.writeStringField("meaning", meaning.get());
         }

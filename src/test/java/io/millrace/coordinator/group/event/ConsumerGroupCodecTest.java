@@ -86,10 +86,10 @@ class ConsumerGroupCodecTest {
                         new ConsumerGroupEvent.MemberProgressed(
                                 "app",
                                 "m-1",
-                                new MemberProgress(
+                                new CurrentAssignment(
                                         7,
                                         6,
-                                        MemberPhase.UNREVOKED_PARTITIONS,
+                                        ReconciliationState.UNREVOKED_PARTITIONS,
                                         ASSIGNED,
                                         PENDING,
                                         AssignmentEpochs.since(4, PENDING).next(7, ASSIGNED.plus(PENDING)))),

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 class KafkaStickyTasksTest {
     private static final int STEPS = 25;
 
-    private final Map<String, TaskRunner> members = new LinkedHashMap<>();
-    private TaskSpace space = TaskSpace.NONE;
+    private final Map<String, TaskAssignee> members = new LinkedHashMap<>();
+    private TopologyTasks space = TopologyTasks.NONE;
     private int standbys;
     private int named;
 
@@ -38,30 +38,32 @@ class KafkaStickyTasksTest {
         String process = "p-" + ++named;
         for (int thread = 0; thread <= random.nextInt(3); thread++) {
             String id = "m-" + named + "-" + thread;
-            members.put(id, new TaskRunner(id, process, Map.of(), Tasks.NONE, Map.of()));
+            members.put(id, new TaskAssignee(id, process, Map.of(), Tasks.NONE, Map.of()));
         }
     }
 
     private void leave(Random random) {
-        List<String> processes =
-                members.values().stream().map(TaskRunner::processId).distinct().toList();
+        List<String> processes = members.values().stream()
+                .map(TaskAssignee::processId)
+                .distinct()
+                .toList();
         String gone = processes.get(random.nextInt(processes.size()));
         if (processes.size() > 1) {
             members.values().removeIf(member -> member.processId().equals(gone));
         }
     }
 
-    private static TaskSpace space(Random random) {
-        TreeMap<String, TaskSpace.Part> parts = new TreeMap<>();
+    private static TopologyTasks space(Random random) {
+        TreeMap<String, TopologyTasks.Part> parts = new TreeMap<>();
         for (int part = 0; part <= random.nextInt(4); part++) {
-            parts.put("s" + part, new TaskSpace.Part(1 + random.nextInt(12), random.nextBoolean()));
+            parts.put("s" + part, new TopologyTasks.Part(1 + random.nextInt(12), random.nextBoolean()));
         }
-        return new TaskSpace(parts);
+        return new TopologyTasks(parts);
     }
 
     private void take(Map<String, Tasks> assigned) {
-        members.replaceAll((id, member) ->
-                new TaskRunner(id, member.processId(), member.tags(), assigned.getOrDefault(id, Tasks.NONE), Map.of()));
+        members.replaceAll((id, member) -> new TaskAssignee(
+                id, member.processId(), member.tags(), assigned.getOrDefault(id, Tasks.NONE), Map.of()));
     }
 
     @RepeatedTest(60)
@@ -77,7 +79,7 @@ class KafkaStickyTasksTest {
                 default -> standbys = random.nextInt(3);
             }
 
-            Map<String, Tasks> ours = StickyTasks.assign(members.values(), space, standbys, List.of());
+            Map<String, Tasks> ours = StreamsTaskAssignor.assign(members.values(), space, standbys, List.of());
             Map<String, Tasks> kafkas = kafkas();
 
             assertComplete(ours);
@@ -86,7 +88,7 @@ class KafkaStickyTasksTest {
                 assertThat(moved(ours)).as("step %d", step).isLessThanOrEqualTo(moved(kafkas));
             }
             take(ours);
-            assertThat(StickyTasks.assign(members.values(), space, standbys, List.of()))
+            assertThat(StreamsTaskAssignor.assign(members.values(), space, standbys, List.of()))
                     .as("nothing has changed")
                     .isEqualTo(ours);
         }
@@ -98,12 +100,12 @@ class KafkaStickyTasksTest {
         int copies = Math.min(
                 standbys,
                 (int) members.values().stream()
-                                .map(TaskRunner::processId)
+                                .map(TaskAssignee::processId)
                                 .distinct()
                                 .count()
                         - 1);
         int standby = 0;
-        for (TaskRunner member : members.values()) {
+        for (TaskAssignee member : members.values()) {
             Tasks tasks = assigned.getOrDefault(member.memberId(), Tasks.NONE);
             active.addAll(tasks.active());
             standby += tasks.standby().size();
@@ -198,21 +200,23 @@ class KafkaStickyTasksTest {
     /** By the time of the processor, since others may use it too. */
     @Test
     void assignsALargeApplicationInNoTime() {
-        TreeMap<String, TaskSpace.Part> parts = new TreeMap<>();
+        TreeMap<String, TopologyTasks.Part> parts = new TreeMap<>();
         for (int part = 0; part < 20; part++) {
-            parts.put("part-" + part, new TaskSpace.Part(100, part % 2 == 0));
+            parts.put("part-" + part, new TopologyTasks.Part(100, part % 2 == 0));
         }
-        space = new TaskSpace(parts);
+        space = new TopologyTasks(parts);
         standbys = 1;
         for (int instance = 0; instance < 200; instance++) {
             String id = "m-" + instance;
             members.put(
-                    id, new TaskRunner(id, "p-" + instance, Map.of("zone", "z" + instance % 3), Tasks.NONE, Map.of()));
+                    id,
+                    new TaskAssignee(id, "p-" + instance, Map.of("zone", "z" + instance % 3), Tasks.NONE, Map.of()));
         }
         long bestNanos = Long.MAX_VALUE;
         for (int round = 0; round < 30; round++) {
             long beganNanos = processorNanos();
-            Map<String, Tasks> assigned = StickyTasks.assign(members.values(), space, standbys, List.of("zone"));
+            Map<String, Tasks> assigned =
+                    StreamsTaskAssignor.assign(members.values(), space, standbys, List.of("zone"));
             bestNanos = Math.min(bestNanos, processorNanos() - beganNanos);
             assertComplete(assigned);
             take(assigned);

@@ -20,18 +20,19 @@ class StateSwapsTest {
         Random random = Seeds.random("StateSwapsTest", repetition.getCurrentRepetition());
         int members = 2 + random.nextInt(8);
         int share = 1 + random.nextInt(5);
-        TaskSpace space = new TaskSpace(new TreeMap<>(Map.of("0", new TaskSpace.Part(members * share, true))));
+        TopologyTasks space =
+                new TopologyTasks(new TreeMap<>(Map.of("0", new TopologyTasks.Part(members * share, true))));
         List<TaskId> tasks = new ArrayList<>(space.all());
         Collections.shuffle(tasks, random);
-        List<TaskRunner> runners = new ArrayList<>();
+        List<TaskAssignee> runners = new ArrayList<>();
         for (int member = 0; member < members; member++) {
             Map<TaskId, Long> states = new HashMap<>();
             tasks.subList(member * share, (member + 1) * share).forEach(task -> states.put(task, 7L));
             random.ints(share, 0, tasks.size()).forEach(index -> states.put(tasks.get(index), 7L));
-            runners.add(new TaskRunner("m" + member, "p" + member, Map.of(), Tasks.NONE, states));
+            runners.add(new TaskAssignee("m" + member, "p" + member, Map.of(), Tasks.NONE, states));
         }
 
-        Map<String, Tasks> assigned = StickyTasks.assign(runners, space, 0, List.of());
+        Map<String, Tasks> assigned = StreamsTaskAssignor.assign(runners, space, 0, List.of());
 
         assertThat(assigned.values()).flatExtracting(Tasks::active).containsExactlyInAnyOrderElementsOf(tasks);
         assertThat(runners)

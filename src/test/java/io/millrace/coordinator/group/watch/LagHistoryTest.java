@@ -28,7 +28,7 @@ class LagHistoryTest {
         }
 
         round(List.of(), 4_000);
-        LagCourse skipped = history.of("g", 10, topic -> true);
+        LagSeries skipped = history.of("g", 10, topic -> true);
         round(List.of(look("g", 5)), 5_000);
 
         assertThat(skipped.lags()).containsExactly(2L, 3L);
@@ -42,7 +42,7 @@ class LagHistoryTest {
         round(List.of(look("live", 3)), 2_000);
 
         assertThat(history.of("live", 10, topic -> true).partitions()).containsOnlyKeys(PARTITION);
-        assertThat(history.of("a", 10, topic -> true)).isEqualTo(LagCourse.NONE);
+        assertThat(history.of("a", 10, topic -> true)).isEqualTo(LagSeries.NONE);
     }
 
     @Test
@@ -51,7 +51,7 @@ class LagHistoryTest {
             round(List.of(look("g", 10L * number)), 1_000L * number);
         }
 
-        LagCourse course = history.of("g", 10, topic -> true);
+        LagSeries course = history.of("g", 10, topic -> true);
 
         assertThat(course.timesMs()).containsExactly(3_000L, 4_000L, 5_000L);
         assertThat(course.lags()).containsExactly(30L, 40L, 50L);
@@ -74,7 +74,7 @@ class LagHistoryTest {
         history.forget("gone");
         round(List.of(look("new", 3)), 2_000);
 
-        assertThat(history.of("gone", 10, topic -> true)).isEqualTo(LagCourse.NONE);
+        assertThat(history.of("gone", 10, topic -> true)).isEqualTo(LagSeries.NONE);
         assertThat(history.of("new", 10, topic -> true).lags()).containsExactly(3L);
         assertThat(history.of("new", 10, topic -> true).partitions())
                 .as("the place was free again")
@@ -89,9 +89,9 @@ class LagHistoryTest {
         round(looks, 1_000);
         round(looks, 2_000);
 
-        List<LagCourse> courses = IntStream.range(0, 5)
+        List<LagSeries> courses = IntStream.range(0, 5)
                 .mapToObj(number -> history.of("g" + number, 10, topic -> true))
-                .filter(course -> !course.equals(LagCourse.NONE))
+                .filter(course -> !course.equals(LagSeries.NONE))
                 .toList();
         assertThat(courses)
                 .hasSize(2)

@@ -3,7 +3,7 @@ package io.millrace.http.search.output;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.http.RequestRefused;
+import io.millrace.http.RequestRejectedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -45,6 +45,6 @@ class FieldPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"value", "price", "value.", "value.a b", "value.a,,value.b", "value[x]", "value[\"a]"})
     void refusesWhatNamesNoField(String text) {
-        assertThatThrownBy(() -> FieldPath.readAll(text)).isInstanceOf(RequestRefused.class);
+        assertThatThrownBy(() -> FieldPath.readAll(text)).isInstanceOf(RequestRejectedException.class);
     }
 }

@@ -1,0 +1,224 @@
+package io.millrace.cli.client;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.Secret;
+import io.millrace.security.keys.KeySource;
+import io.millrace.security.keys.KeyStores;
+import io.millrace.security.keys.UnusableKeysException;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.apache.kafka.common.config.SslConfigs;
+
+/** A client for a broker's HTTP API, for operations that the Kafka protocol lacks. Immutable. */
+public final class BrokerHttpClient {
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration CHANGE_PATIENCE = Duration.ofSeconds(30);
+    /** The first digit of a successful status code. */
+    private static final int SUCCESS = 2;
+
+    private static final int UNAUTHORIZED = 401;
+
+    private static final String HINT_AT_TRUST =
+            "To trust the broker's CA, set ssl.truststore.* in the --command-config file, or set"
+                    + " SSL_CERT_FILE to the CA certificate file.";
+
+    private final String address;
+    /** The address without credentials. */
+    private final String shown;
+
+    private final Map<String, String> settings;
+    private final Optional<HttpCredentials> login;
+
+    /**
+     * Creates a client for an address such as {@code 127.0.0.1:8080} or {@code https://ann@node.example:8080}. For TLS,
+     * it trusts the file named by {@code SSL_CERT_FILE}, as curl does, and the truststore in the settings.
+     *
+     * @param settings Kafka client settings
+     */
+    BrokerHttpClient(String address, Map<String, String> settings) {
+        this.address = address.contains("://") ? address : "http://" + address;
+        this.shown = address.replaceFirst("^(.*//)?.*@", "$1");
+        this.settings = Map.copyOf(settings);
+        this.login = HttpCredentials.find(
+                uri(), System.getenv(), settings, name -> Console.askPassword("Password for " + name + ": "));
+    }
+
+    private URI uri() {
+        try {
+            URI node = URI.create(address);
+            if (node.getRawAuthority() != null) {
+                return node;
+            }
+        } catch (IllegalArgumentException unreadable) {
+            throw noAddress();
+        }
+        throw noAddress();
+    }
+
+    private CommandFailure noAddress() {
+        return CommandFailure.usage("Invalid address '" + shown + "'. Expected host:port, such as 127.0.0.1:8080.");
+    }
+
+    /** A response, whose body may be any JSON value. */
+    public record Answer(int status, Object json) {
+        public boolean isOk() {
+            return status / 100 == SUCCESS;
+        }
+
+        /** Returns the five-digit schema registry error code, or 0 if there is none. */
+        public int errorCode() {
+            return json instanceof JsonObject object ? object.getInteger("error_code", 0) : 0;
+        }
+
+        private String complaint() {
+            return json instanceof JsonObject object
+                    ? object.getString("detail", object.getString("message", object.encode()))
+                    : String.valueOf(json);
+        }
+    }
+
+    private HttpRequest request(String method, String path, String body) {
+        URI node = uri();
+        String host = node.getRawAuthority().replaceFirst(".*@", "");
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node.getScheme() + "://" + host + path))
+                .timeout(method.equals("GET") ? PATIENCE : CHANGE_PATIENCE)
+                .method(
+                        method,
+                        body.isEmpty()
+                                ? HttpRequest.BodyPublishers.noBody()
+                                : HttpRequest.BodyPublishers.ofString(body));
+        if (!body.isEmpty()) {
+            request.header("Content-Type", "application/json");
+        }
+        login.ifPresent(known -> {
+            byte[] bytes = known.login().reveal().getBytes(StandardCharsets.UTF_8);
+            request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
+        });
+        return request.build();
+    }
+
+    /** Returns the trusted certificates. If empty, the JDK's default truststore is used. */
+    private List<KeySource> trusted() {
+        KeySource ofKafka = new KeySource(
+                "ssl.truststore",
+                settings.getOrDefault(SslConfigs.SSL_TRUSTSTORE_TYPE_CONFIG, ""),
+                settings.getOrDefault(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, ""),
+                Secret.of(settings.getOrDefault(SslConfigs.SSL_TRUSTSTORE_PASSWORD_CONFIG, "")),
+                Secret.NONE,
+                Secret.NONE,
+                settings.getOrDefault(SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG, ""));
+        String file = System.getenv("SSL_CERT_FILE");
+        KeySource ofMachine = KeySource.file("SSL_CERT_FILE", Path.of(file == null ? "" : file), Secret.NONE);
+        return Stream.of(ofKafka, ofMachine).filter(source -> !source.isEmpty()).toList();
+    }
+
+    private HttpClient client() {
+        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(PATIENCE);
+        List<KeySource> trusted = trusted();
+        if (address.startsWith("https") && !trusted.isEmpty()) {
+            try {
+                List<X509Certificate> authorities = new ArrayList<>();
+                for (KeySource source : trusted) {
+                    authorities.addAll(source.authorities());
+                }
+                SSLContext context = SSLContext.getInstance("TLS");
+                context.init(null, KeyStores.trustManagers(authorities).getTrustManagers(), null);
+                client.sslContext(context);
+            } catch (UnusableKeysException | GeneralSecurityException unusable) {
+                String key = settings.containsKey(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG)
+                        ? SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG
+                        : SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG;
+                String problem = String.valueOf(unusable.getMessage());
+                throw CommandFailure.usage(
+                        "Failed to load the trusted CA certificates: " + problem,
+                        problem.contains("SSL_CERT_FILE") ? unusable : new InvalidSetting(key, problem));
+            }
+        }
+        return client.build();
+    }
+
+    /** URL-encodes a path segment. */
+    public static String escaped(String part) {
+        return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    /** Sends a GET request and returns the JSON response. */
+    public JsonObject ask(String path) throws InterruptedException {
+        return (JsonObject) expect(send("GET", path, ""));
+    }
+
+    /** Sends a POST request and returns the JSON response. */
+    public JsonObject post(String path, JsonObject body) throws InterruptedException {
+        return (JsonObject) expect(send("POST", path, body.encode()));
+    }
+
+    /** Sends a DELETE request and returns the JSON response. */
+    public JsonObject delete(String path) throws InterruptedException {
+        return (JsonObject) expect(send("DELETE", path, ""));
+    }
+
+    /** Returns the body of a successful response. An error response fails the command. */
+    public Object expect(Answer answer) {
+        if (!answer.isOk()) {
+            throw CommandFailure.failed(
+                    "The broker at " + shown + " returned an error: " + EmbeddedMessage.ended(answer.complaint())
+                            + (answer.status() == UNAUTHORIZED ? " " + hintAtLogin() : ""));
+        }
+        return answer.json();
+    }
+
+    private String hintAtLogin() {
+        return login.map(known -> "The credentials came from " + known.origin() + ".")
+                .orElse("Set " + HttpCredentials.VARIABLE
+                        + "=NAME:PASSWORD, use --command-config, or use --http https://NAME@HOST:PORT to be prompted"
+                        + " for the password.");
+    }
+
+    /**
+     * Sends a request and returns the response, regardless of its status.
+     *
+     * @param body the JSON body; empty for none
+     */
+    public Answer send(String method, String path, String body) throws InterruptedException {
+        try {
+            HttpResponse<String> response = client().send(
+                            request(method, path, body), HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+            if (response.body().contains("speaks HTTPS")) {
+                throw CommandFailure.failed("The port at " + shown + " requires HTTPS. Use --http https://"
+                        + shown.replaceFirst(".*//", "") + ". " + HINT_AT_TRUST);
+            }
+            return new Answer(response.statusCode(), Json.decodeValue(response.body()));
+        } catch (IOException e) {
+            throw CommandFailure.failed(
+                    "No HTTP response from " + shown + " (" + EmbeddedMessage.inside(ClientErrors.reason(e))
+                            + "). Set --http to the HTTP address that the broker prints at startup."
+                            + (address.startsWith("https") ? " " + HINT_AT_TRUST : ""));
+        } catch (DecodeException e) {
+            throw CommandFailure.failed(
+                    "The server at " + shown + " is not a Millrace broker: its response is not JSON.");
+        } catch (IllegalArgumentException e) {
+            throw noAddress();
+        }
+    }
+}

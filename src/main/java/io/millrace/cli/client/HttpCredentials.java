@@ -1,0 +1,104 @@
+package io.millrace.cli.client;
+
+import static java.util.function.Predicate.not;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.common.Secret;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user name and password for a broker's HTTP API. Immutable.
+ *
+ * @param login the user name and password, separated by a colon
+ * @param origin the source of the credentials, for messages
+ */
+record HttpCredentials(Secret login, String origin) {
+    /** Every local user can read a command line, but only the owner and root can read the environment. */
+    static final String VARIABLE = "MILLRACE_LOGIN";
+
+    /** The name used by Confluent's schema registry clients. */
+    private static final String USER_INFO = "basic.auth.user.info";
+
+    /**
+     * Finds the credentials for an address: in the URL, else in the environment, else in the Kafka client file. If the
+     * URL has only a user name, the other sources apply only if they are for that user.
+     *
+     * @param settings the settings from the file
+     * @param ask prompts for a user's password; returns empty if prompting is not possible
+     */
+    static Optional<HttpCredentials> find(
+            URI node,
+            Map<String, String> environment,
+            Map<String, String> settings,
+            Function<String, Optional<String>> ask) {
+        String named = node.getUserInfo();
+        if (named != null && named.indexOf(':') >= 0) {
+            return Optional.of(new HttpCredentials(Secret.of(named), "--http"));
+        }
+        List<HttpCredentials> known = Stream.of(
+                        given(environment.get(VARIABLE), "the environment variable " + VARIABLE),
+                        given(settings.get(USER_INFO), USER_INFO),
+                        isPrivate(node) ? ofKafka(settings) : Optional.<HttpCredentials>empty())
+                .flatMap(Optional::stream)
+                .toList();
+        if (named == null) {
+            return known.stream().findFirst();
+        }
+        return known.stream()
+                .filter(login -> login.login().reveal().startsWith(named + ":"))
+                .findFirst()
+                .or(() -> Optional.of(asked(named, ask)));
+    }
+
+    private static HttpCredentials asked(String name, Function<String, Optional<String>> ask) {
+        String password = ask.apply(name)
+                .orElseThrow(() -> CommandFailure.usage("Cannot prompt for the password of " + name
+                        + " without a terminal. Set " + VARIABLE + "=" + name + ":PASSWORD, or use --command-config."));
+        return new HttpCredentials(Secret.of(name + ":" + password), "the password prompt");
+    }
+
+    private static Optional<HttpCredentials> given(@Nullable String login, String origin) {
+        Optional<String> found = Optional.ofNullable(login).filter(not(String::isBlank));
+        found.filter(text -> text.indexOf(':') < 1).ifPresent(wrong -> {
+            throw CommandFailure.usage(
+                    "Invalid credentials in " + origin + ". Expected NAME:PASSWORD.",
+                    new InvalidSetting(origin, "Expected NAME:PASSWORD."));
+        });
+        return found.map(text -> new HttpCredentials(Secret.of(text), origin));
+    }
+
+    /**
+     * Returns the Kafka SASL credentials, which belong to the same user. They must not be sent where they could be
+     * intercepted.
+     */
+    private static Optional<HttpCredentials> ofKafka(Map<String, String> settings) {
+        String module = settings.get(SaslConfigs.SASL_JAAS_CONFIG);
+        if (module == null) {
+            return Optional.empty();
+        }
+        try {
+            Map<String, ?> options = SecuritySettings.loginModule(module).getOptions();
+            return options.get("username") instanceof String name && options.get("password") instanceof String password
+                    ? Optional.of(new HttpCredentials(Secret.of(name + ":" + password), SaslConfigs.SASL_JAAS_CONFIG))
+                    : Optional.empty();
+        } catch (InvalidSetting unreadable) {
+            throw CommandFailure.usage(
+                    "Cannot parse " + SaslConfigs.SASL_JAAS_CONFIG + ": " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    private static boolean isPrivate(URI node) {
+        String host = String.valueOf(node.getHost());
+        return "https".equalsIgnoreCase(node.getScheme())
+                || host.equalsIgnoreCase("localhost")
+                || host.matches("127(\\.\\d+){3}")
+                || host.equals("[::1]");
+    }
+}

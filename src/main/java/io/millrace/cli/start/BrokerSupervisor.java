@@ -1,0 +1,94 @@
+package io.millrace.cli.start;
+
+import io.millrace.cli.terminal.BuildVersion;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.Clock;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Runs a broker until the process is asked to exit, and restarts the broker when it requests that.
+ *
+ * <p>Thread-safe: {@link #run} blocks the command's thread, and {@link #end} is called from the JVM shutdown hook. The
+ * thread that holds the lock stops the broker, and the other finds none running.
+ */
+final class BrokerSupervisor {
+    private final Console console;
+    private final Supplier<RunningNode> starter;
+    private final Clock clock;
+    private Optional<RunningNode> running = Optional.empty();
+
+    BrokerSupervisor(Console console, Supplier<RunningNode> starter, Clock clock) {
+        this.console = console;
+        this.starter = starter;
+        this.clock = clock;
+    }
+
+    /**
+     * Starts the broker and prints the ready line. Returns only if the broker needed a restart and could not be
+     * stopped.
+     *
+     * @param beganMs when startup began, in ms since the epoch
+     * @return the process exit code
+     */
+    int run(long beganMs) throws InterruptedException {
+        long sinceMs = beganMs;
+        while (true) {
+            RunningNode node = starter.get();
+            hold(node);
+            console.say(readyLine(node, clock.nowMs() - sinceMs));
+            tellLogin(node, console);
+            String why = awaitRestartWanted(node);
+            console.note("Millrace is restarting automatically: " + why + ".");
+            sinceMs = clock.nowMs();
+            if (end().orElse(ExitCode.OK) != ExitCode.OK) {
+                return ExitCode.FAILED;
+            }
+        }
+    }
+
+    private synchronized void hold(RunningNode node) {
+        running = Optional.of(node);
+    }
+
+    /** Shuts the broker down cleanly and returns the exit code, or empty if no broker is running. */
+    synchronized Optional<Integer> end() {
+        Optional<Integer> exitCode = running.map(new GracefulShutdown(console)::run);
+        running = Optional.empty();
+        return exitCode;
+    }
+
+    private static String awaitRestartWanted(RunningNode node) throws InterruptedException {
+        try {
+            return node.restartWanted().toCompletableFuture().get();
+        } catch (ExecutionException impossible) {
+            throw new IllegalStateException(
+                    "a restart request must complete with a reason, not an exception", impossible);
+        }
+    }
+
+    static void tellLogin(RunningNode node, Console console) {
+        node.newLogin().ifPresent(login -> console.say(login.text(Console.isTerminal())));
+    }
+
+    static String readyLine(RunningNode node, long tookMs) {
+        String directories =
+                node.logDirs().stream().map(BrokerSupervisor::readable).collect(Collectors.joining(", "));
+        return String.format(
+                Locale.ROOT,
+                "Millrace %s ready in %.1f s: %s, data %s",
+                BuildVersion.text(),
+                tookMs / 1000.0,
+                String.join(", ", node.addresses()),
+                directories);
+    }
+
+    private static String readable(Path directory) {
+        return directory.isAbsolute() || directory.startsWith(".") ? directory.toString() : "./" + directory;
+    }
+}

@@ -1,0 +1,99 @@
+package io.millrace.cluster.hazelcast;
+
+import io.millrace.common.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Detects a split brain that does not heal: former members are reachable but do not rejoin.
+ *
+ * <p>Hazelcast merges two clusters within seconds once they can reach each other, unless one of its threads is blocked
+ * forever. That has been observed in its migrations, on a broker that had been starved for minutes. Such a broker would
+ * stay isolated until restarted.
+ *
+ * <p>Brokers on the smaller side must restart, and on both sides if the sizes are equal. The check is therefore whether
+ * at least as many brokers respond from outside this cluster as are in it. Brokers that are down count for neither
+ * side. Confined to one Vert.x context; sockets are probed on a worker.
+ */
+final class SplitBrainDetector {
+    private static final long LOOK_MS = 5_000;
+    private static final long NEVER = -1;
+
+    private final Vertx vertx;
+    private final IntSupplier members;
+    private final Supplier<Set<InetSocketAddress>> departed;
+    private final Clock clock;
+    private final Duration patience;
+    private final Consumer<String> onLasting;
+    private final Predicate<InetSocketAddress> answers;
+    private boolean looking;
+    private long splitSinceMs = NEVER;
+
+    /**
+     * @param members the size of this broker's cluster, including itself
+     * @param departed the addresses of the brokers that left it
+     * @param patience how long a split may last while the other side is reachable
+     * @param onLasting called with a sentence fragment on every check once a split has lasted longer
+     * @param answers tests whether a broker is running and accepts members; called on a worker
+     */
+    SplitBrainDetector(
+            Vertx vertx,
+            IntSupplier members,
+            Supplier<Set<InetSocketAddress>> departed,
+            Clock clock,
+            Duration patience,
+            Consumer<String> onLasting,
+            Predicate<InetSocketAddress> answers) {
+        this.vertx = vertx;
+        this.members = members;
+        this.departed = departed;
+        this.clock = clock;
+        this.patience = patience;
+        this.onLasting = onLasting;
+        this.answers = answers;
+    }
+
+    /** Checks every few seconds until Vert.x closes. */
+    void start() {
+        vertx.setPeriodic(LOOK_MS, ignored -> look());
+    }
+
+    /** Runs one check, unless one is in progress. Must always be called on the same Vert.x context. */
+    Future<Void> look() {
+        Set<InetSocketAddress> outside = departed.get();
+        if (outside.isEmpty()) {
+            splitSinceMs = NEVER;
+        }
+        if (outside.isEmpty() || looking) {
+            return Future.succeededFuture();
+        }
+        looking = true;
+        return vertx.executeBlocking(() -> outside.stream().filter(answers).count())
+                .onComplete(looked -> looking = false)
+                .map(answering -> {
+                    judge(answering);
+                    return null;
+                });
+    }
+
+    private void judge(long answering) {
+        int here = members.getAsInt();
+        if (answering < here) {
+            splitSinceMs = NEVER;
+            return;
+        }
+        long nowMs = clock.monotonicMs();
+        splitSinceMs = splitSinceMs == NEVER ? nowMs : splitSinceMs;
+        if (nowMs - splitSinceMs >= patience.toMillis()) {
+            onLasting.accept("%d brokers are reachable but have not joined this broker's cluster of %d members for %d s"
+                    .formatted(answering, here, (nowMs - splitSinceMs) / 1_000));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.millrace.cluster.register;
+
+import io.millrace.cluster.quorum.Entry;
+import io.millrace.cluster.quorum.EntryId;
+import io.millrace.cluster.quorum.Message.Append;
+import io.millrace.cluster.quorum.Message.Appended;
+import io.millrace.cluster.quorum.Message.Effective;
+import io.millrace.cluster.quorum.Peers;
+import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.cluster.quorum.ReplicationRound;
+import io.millrace.cluster.register.Step.Replicating;
+import io.millrace.cluster.register.Step.Starting;
+import io.millrace.cluster.register.Step.SwappingStart;
+import java.util.Optional;
+
+/**
+ * Replicates an entry from the local log to a majority. The entry either is already in the register, or starts a term
+ * and is written to the register afterwards. Owned by the {@link RegisterOrdering}.
+ */
+final class EntryReplicator {
+    private final int nodeId;
+    private final QuorumLog keeper;
+    private final Peers peers;
+    private final HeadPort head;
+    private final RegisterState registerState;
+
+    EntryReplicator(int nodeId, QuorumLog keeper, Peers peers, HeadPort head, RegisterState registerState) {
+        this.nodeId = nodeId;
+        this.keeper = keeper;
+        this.peers = peers;
+        this.head = head;
+        this.registerState = registerState;
+    }
+
+    /** Starts replicating an entry that the register holds. */
+    void replicate(Entry entry) {
+        ReplicationRound replicationRound = new ReplicationRound(entry, nodeId);
+        registerState.become(new Replicating(replicationRound));
+        begin(replicationRound);
+    }
+
+    /** Starts replicating the first entry of a term. */
+    void replicateStart(Optional<EntryId> observedHead, Entry start) {
+        ReplicationRound replicationRound = new ReplicationRound(start, nodeId);
+        registerState.become(new Starting(replicationRound, observedHead));
+        begin(replicationRound);
+    }
+
+    private void begin(ReplicationRound replicationRound) {
+        peers.tellOthers(new Append(replicationRound.entry(), false));
+        count(replicationRound);
+    }
+
+    /** Resends the entry to the nodes that have not acknowledged it. */
+    void repeat() {
+        registerState
+                .step()
+                .pending()
+                .ifPresent(replicationRound ->
+                        peers.tell(replicationRound::lacks, new Append(replicationRound.entry(), false)));
+    }
+
+    /** Handles an append response. */
+    void onAppended(int from, Appended appended) {
+        registerState.step().pending().ifPresent(replicationRound -> {
+            replicationRound.onAppended(from, appended.last());
+            count(replicationRound);
+        });
+    }
+
+    /** Ends the round if its entry is known by other means to be committed. */
+    void endIfEffective() {
+        if (registerState.step() instanceof Replicating replicating
+                && keeper.effective().last().covers(replicating.round().entry().stamp())) {
+            registerState.rest();
+        }
+    }
+
+    private void count(ReplicationRound replicationRound) {
+        if (!replicationRound.isDone()) {
+            return;
+        }
+        keeper.onMajority(replicationRound.entry().stamp());
+        peers.tellOthers(new Effective(keeper.effective().last(), keeper.term(), false));
+        if (registerState.step() instanceof Starting starting) {
+            registerState.become(new SwappingStart());
+            head.swap(starting.observedHead(), replicationRound.entry());
+        } else {
+            registerState.settle();
+        }
+    }
+}

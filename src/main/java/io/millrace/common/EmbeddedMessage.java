@@ -1,0 +1,27 @@
+package io.millrace.common;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Embeds a message from a library or another broker in one of our own, so that the result is punctuated correctly
+ * whether or not the embedded message ends in a period.
+ */
+public final class EmbeddedMessage {
+    private EmbeddedMessage() {}
+
+    /** Returns the message without a trailing period, for use in parentheses or mid-sentence. */
+    public static String inside(@Nullable String said) {
+        String words = words(said);
+        return words.endsWith(".") && !words.endsWith("..") ? words.substring(0, words.length() - 1) : words;
+    }
+
+    /** Returns the message with closing punctuation, for use at the end of a sentence. */
+    public static String ended(@Nullable String said) {
+        String words = words(said);
+        return words.endsWith(".") || words.endsWith("?") || words.endsWith("!") ? words : words + ".";
+    }
+
+    private static String words(@Nullable String said) {
+        return said == null || said.isBlank() ? "no reason given" : said.strip();
+    }
+}

@@ -1,0 +1,58 @@
+package io.millrace.common.text;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+
+/** An input stream that transcodes text to UTF-8. Not thread-safe. */
+public final class TranscodingInputStream extends InputStream {
+    private static final int PIECE_BYTES = 64 << 10;
+    private static final byte[] NOTHING = {};
+
+    private final InputStream source;
+    private final Utf8Transcoder text;
+    private byte[] ready = NOTHING;
+    private int position;
+    private boolean ended;
+
+    public TranscodingInputStream(InputStream source, Utf8Transcoder text) {
+        this.source = source;
+        this.text = text;
+    }
+
+    @Override
+    public int read() throws IOException {
+        return fill() ? ready[position++] & 0xFF : -1;
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        if (length == 0) {
+            return 0;
+        }
+        if (!fill()) {
+            return -1;
+        }
+        int count = Math.min(length, ready.length - position);
+        System.arraycopy(ready, position, target, offset, count);
+        position += count;
+        return count;
+    }
+
+    /** Blocks until a byte is available. Returns false at the end of the stream. */
+    private boolean fill() throws IOException {
+        while (position == ready.length && !ended) {
+            byte[] piece = new byte[PIECE_BYTES];
+            int count = source.read(piece);
+            ended = count < 0;
+            ready = ended ? text.end() : text.next(Arrays.copyOf(piece, count));
+            position = 0;
+        }
+        return position < ready.length;
+    }
+
+    @Override
+    public void close() throws IOException {
+        source.close();
+    }
+}

@@ -1,0 +1,141 @@
+package io.millrace.common.text;
+
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Transcodes chunks of text to UTF-8. The source encoding comes from the byte order mark, or else from the declared
+ * charset. UTF-8 input has its byte order mark removed and is otherwise passed through without validation. Not
+ * thread-safe.
+ */
+public final class Utf8Transcoder {
+    private static final byte[] NOTHING = {};
+
+    private final Optional<Charset> declared;
+    private final boolean textForSure;
+    private byte[] held = NOTHING;
+    private boolean begun;
+    /** Null for UTF-8. */
+    private @Nullable CharsetDecoder decoder;
+
+    private String charsetName = "UTF-8";
+
+    private Utf8Transcoder(Optional<Charset> declared, boolean textForSure) {
+        this.declared = declared;
+        this.textForSure = textForSure;
+    }
+
+    /**
+     * Creates a transcoder for text without NUL characters, such as JSON. UTF-16 is detected even without a byte order
+     * mark.
+     */
+    public static Utf8Transcoder ofText(Optional<Charset> declared) {
+        return new Utf8Transcoder(declared, true);
+    }
+
+    /** Returns whether input with this prefix is UTF-8 without a byte order mark, and so needs no transcoding. */
+    public static boolean isPlain(byte[] head, Optional<Charset> declared) {
+        return declared.map(Utf8Transcoder::isUtf8).orElse(true)
+                && TextEncoding.detect(head, head.length, true).equals(Optional.of(TextEncoding.PLAIN));
+    }
+
+    /** ASCII is a subset of UTF-8, and senders that declare ASCII often mean UTF-8. */
+    private static boolean isUtf8(Charset charset) {
+        return charset.equals(StandardCharsets.UTF_8) || charset.equals(StandardCharsets.US_ASCII);
+    }
+
+    /** Creates a transcoder for input that may be binary. */
+    public static Utf8Transcoder ofBytes(Optional<Charset> declared) {
+        return new Utf8Transcoder(declared, false);
+    }
+
+    /**
+     * Transcodes as much of the next chunk as can be decoded so far.
+     *
+     * @throws UnreadableTextException if the input is not valid in its encoding
+     */
+    public byte[] next(byte[] piece) throws UnreadableTextException {
+        if (begun && decoder == null) {
+            return piece;
+        }
+        return go(joined(piece), false);
+    }
+
+    /** Returns the remaining output at the end of the input. */
+    public byte[] end() throws UnreadableTextException {
+        return go(joined(NOTHING), true);
+    }
+
+    private byte[] joined(byte[] piece) {
+        if (held.length == 0) {
+            return piece;
+        }
+        byte[] joined = Arrays.copyOf(held, held.length + piece.length);
+        System.arraycopy(piece, 0, joined, held.length, piece.length);
+        held = NOTHING;
+        return joined;
+    }
+
+    private byte[] go(byte[] bytes, boolean ended) throws UnreadableTextException {
+        int start = 0;
+        if (!begun) {
+            Optional<TextEncoding> found = TextEncoding.detect(bytes, bytes.length, ended);
+            if (found.isEmpty()) {
+                held = bytes;
+                return NOTHING;
+            }
+            begin(found.get());
+            start = found.get().markBytes();
+        }
+        if (decoder == null) {
+            return start == 0 ? bytes : Arrays.copyOfRange(bytes, start, bytes.length);
+        }
+        return decode(decoder, ByteBuffer.wrap(bytes, start, bytes.length - start), ended);
+    }
+
+    private void begin(TextEncoding found) throws UnreadableTextException {
+        begun = true;
+        boolean marked = found.markBytes() > 0;
+        if (!found.sure() && !textForSure && declared.isEmpty()) {
+            throw new UnreadableTextException(
+                    "it appears to be " + found.charset().name() + ", but has no byte-order mark");
+        }
+        boolean vague = declared.isEmpty()
+                || declared.get().equals(StandardCharsets.UTF_16) // Either byte order.
+                || (textForSure && declared.get().name().startsWith("UTF-"));
+        Charset charset =
+                marked || (vague && !found.sure()) ? found.charset() : declared.orElse(StandardCharsets.UTF_8);
+        if (!isUtf8(charset)) {
+            charsetName = charset.name();
+            decoder = charset.newDecoder();
+        }
+    }
+
+    private byte[] decode(CharsetDecoder from, ByteBuffer bytes, boolean ended) throws UnreadableTextException {
+        CharBuffer text = CharBuffer.allocate((int) Math.ceil(bytes.remaining() * (double) from.maxCharsPerByte()) + 2);
+        CoderResult result = from.decode(bytes, text, ended);
+        if (result.isError()) {
+            throw new UnreadableTextException("it is not valid " + charsetName + ", the expected encoding");
+        }
+        held = remaining(bytes);
+        try {
+            return remaining(StandardCharsets.UTF_8.newEncoder().encode(text.flip()));
+        } catch (CharacterCodingException halfCharacter) {
+            throw new UnreadableTextException("it contains an incomplete " + charsetName + " character");
+        }
+    }
+
+    private static byte[] remaining(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,192 @@
+package io.millrace.coordinator.group;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.group.command.AlterSharedTopics;
+import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.command.DeleteShareState;
+import io.millrace.coordinator.group.command.InitializeShareState;
+import io.millrace.coordinator.group.command.ShareStateDeleted;
+import io.millrace.coordinator.group.command.ShareStateInitialized;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.ShareGroupEvent;
+import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
+import io.millrace.coordinator.group.migration.Groups;
+import io.millrace.coordinator.group.share.ShareGroup;
+import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.shared.TopicCatalog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Tracks which partitions of share groups have state in {@code coordinator.share}. A partition is not assigned until
+ * its state is initialized, and a group is deleted only after its state is. Owned by its coordinator.
+ */
+final class SharePartitionLifecycle {
+    private final Groups groups;
+    private final TopicCatalog catalog;
+    private final ShareEpochs epochs;
+
+    /** So that the deletion of a topic does not scan the groups of other types. */
+    private final Map<String, ShareGroup> shareGroups = new LinkedHashMap<>();
+
+    /** Requests waiting for a group deletion. Bounded by the requests in flight. */
+    private final Map<String, List<ReplyToken<DeleteGroup.Reply>>> deleting = new HashMap<>();
+
+    SharePartitionLifecycle(Groups groups, TopicCatalog catalog, ShareEpochs epochs) {
+        this.groups = groups;
+        this.catalog = catalog;
+        this.epochs = epochs;
+    }
+
+    /** Requests initialization of the partitions that have no state. They are not assigned until then. */
+    void begin(ShareGroup group, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (!group.mayNeedStates(decisionBuilder.nowMs())) {
+            return;
+        }
+        for (String name : group.subscriptions().names()) {
+            catalog.byName(name).ifPresent(topic -> {
+                List<Integer> known = Optional.ofNullable(group.initialized().get(topic.id()))
+                        .map(SharedTopic::partitions)
+                        .orElse(List.of());
+                if (known.size() < topic.partitionCount()
+                        && group.initializing().add(topic.id())) {
+                    // An administrator may have set the offsets of any subset of the partitions.
+                    Set<Integer> present = Set.copyOf(known);
+                    List<Integer> missing = IntStream.range(0, topic.partitionCount())
+                            .filter(partition -> !present.contains(partition))
+                            .boxed()
+                            .toList();
+                    decisionBuilder.effect(new InitializeShareState(
+                            group.groupId(), List.of(new SharedTopic(topic.id(), name, missing))));
+                }
+            });
+        }
+        if (group.initializing().isEmpty()) {
+            group.foundAllStates();
+        }
+    }
+
+    /** Records the initialized partitions. Failures are retried on the next heartbeat. */
+    void initialized(
+            ShareStateInitialized done,
+            ReplyToken<ShareStateInitialized.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.answer(replyTo, new ShareStateInitialized.Reply());
+        Optional<ShareGroup> found = groups.share(done.groupId());
+        if (found.isEmpty()) {
+            return;
+        }
+        ShareGroup group = found.get();
+        done.refusal()
+                .filter(why -> why.reason() == Reason.POLICY_VIOLATION)
+                .ifPresent(why -> group.rejectStates(why, decisionBuilder.nowMs()));
+        Map<TopicId, SharedTopic> all = new LinkedHashMap<>(group.initialized());
+        for (SharedTopic topic : done.topics()) {
+            group.initializing().remove(topic.topicId());
+            if (done.refusal().isPresent()) {
+                continue;
+            }
+            all.merge(topic.topicId(), topic, SharePartitionLifecycle::together);
+        }
+        if (!all.equals(group.initialized())) {
+            decisionBuilder.emit(new ShareGroupEvent.StatesKept(group.groupId(), List.copyOf(all.values())));
+            if (group.targetEpoch()
+                    >= group.groupEpoch()) { // Otherwise the pending target assignment will include them.
+                epochs.bump(group, RebalanceCause.wish("share partitions were initialized"), decisionBuilder);
+            }
+        }
+    }
+
+    /** Adds or removes topics because an administrator alters or deletes offsets. */
+    void change(
+            AlterSharedTopics change,
+            ReplyToken<AlterSharedTopics.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<ShareGroup> known = groups.share(change.groupId());
+        Optional<OperationError> refusal =
+                ShareGroup.otherType(groups.byId(change.groupId())).or(() -> known.flatMap(ShareGroup::admitDelete));
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        Map<TopicId, SharedTopic> all =
+                new LinkedHashMap<>(known.map(ShareGroup::initialized).orElse(Map.of()));
+        change.removed().forEach(all::remove);
+        change.added().forEach(topic -> all.merge(topic.topicId(), topic, SharePartitionLifecycle::together));
+        if (!all.equals(known.map(ShareGroup::initialized).orElse(Map.of()))) {
+            ShareGroup group = groups.shareToJoin(change.groupId());
+            decisionBuilder.emit(new ShareGroupEvent.StatesKept(change.groupId(), List.copyOf(all.values())));
+            decisionBuilder.emit(
+                    new ShareGroupEvent.GroupEpoch(change.groupId(), group.nextEpoch(), epochs.hash(group)));
+        }
+        decisionBuilder.answer(replyTo, new AlterSharedTopics.Reply(List.copyOf(all.values())));
+    }
+
+    private static SharedTopic together(SharedTopic one, SharedTopic other) {
+        Set<Integer> partitions = new TreeSet<>(one.partitions());
+        partitions.addAll(other.partitions());
+        return new SharedTopic(one.topicId(), one.name(), List.copyOf(partitions));
+    }
+
+    /** Deletes an empty group after its share state is deleted, so that a new group with the same ID starts fresh. */
+    void delete(ShareGroup group, ReplyToken<DeleteGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = group.admitDelete();
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        deleting.computeIfAbsent(group.groupId(), id -> new ArrayList<>()).add(replyTo);
+        decisionBuilder.effect(new DeleteShareState(
+                group.groupId(), List.copyOf(group.initialized().values()), true));
+    }
+
+    /** Removes the state of deleted topics. */
+    void forget(Set<TopicId> deleted, DecisionBuilder<GroupEvent> decisionBuilder) {
+        for (ShareGroup share : List.copyOf(shareGroups.values())) {
+            if (deleted.stream().anyMatch(share.initialized()::containsKey)) {
+                Map<Boolean, List<SharedTopic>> gone = share.initialized().values().stream()
+                        .collect(Collectors.partitioningBy(topic -> deleted.contains(topic.topicId())));
+                decisionBuilder.emit(
+                        new ShareGroupEvent.StatesKept(share.groupId(), gone.getOrDefault(false, List.of())));
+                decisionBuilder.effect(
+                        new DeleteShareState(share.groupId(), gone.getOrDefault(true, List.of()), false));
+            }
+        }
+    }
+
+    /** Keeps the index of share groups current. */
+    void changed(String groupId) {
+        groups.share(groupId)
+                .ifPresentOrElse(group -> shareGroups.put(groupId, group), () -> shareGroups.remove(groupId));
+    }
+
+    /** Handles the completed deletion of share state, and deletes the group if it was waiting for that. */
+    void forgotten(
+            ShareStateDeleted done,
+            ReplyToken<ShareStateDeleted.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.answer(replyTo, new ShareStateDeleted.Reply());
+        List<ReplyToken<DeleteGroup.Reply>> waiting =
+                Optional.ofNullable(deleting.remove(done.groupId())).orElse(List.of());
+        Optional<ShareGroup> group = groups.share(done.groupId());
+        Optional<OperationError> refusal = done.refusal().or(() -> group.flatMap(ShareGroup::admitDelete));
+        if (refusal.isEmpty()) {
+            group.ifPresent(known -> known.forgetting().forEach(decisionBuilder::emit));
+        }
+        waiting.forEach(token -> refusal.ifPresentOrElse(
+                why -> decisionBuilder.refuse(token, why),
+                () -> decisionBuilder.answer(token, new DeleteGroup.Reply())));
+    }
+}

@@ -1,0 +1,108 @@
+package io.millrace.coordinator.group.command;
+
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.group.event.GroupEvent;
+
+/** A visitor with one handler method for each {@link GroupCommand}. */
+public interface GroupCommandHandler {
+    void join(JoinGroup command, ReplyToken<JoinGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void sync(SyncGroup command, ReplyToken<SyncGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void heartbeat(Heartbeat command, ReplyToken<Heartbeat.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void leave(LeaveGroup command, ReplyToken<LeaveGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void commit(
+            OffsetCommit command, ReplyToken<OffsetCommit.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void verified(
+            TransactionVerified command,
+            ReplyToken<TransactionVerified.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void endOffsets(
+            EndOffsetTransaction command,
+            ReplyToken<EndOffsetTransaction.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void fetch(OffsetFetch command, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void skip(SkipRecords command, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void deleteOffsets(
+            OffsetDelete command, ReplyToken<OffsetDelete.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void forget(
+            DeletePartitionOffsets command,
+            ReplyToken<DeletePartitionOffsets.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void describe(
+            DescribeGroup command,
+            ReplyToken<DescribeGroup.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void list(ListGroups command, ReplyToken<ListGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void delete(
+            DeleteGroup command, ReplyToken<DeleteGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void history(
+            RebalanceHistory command,
+            ReplyToken<RebalanceHistory.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void view(ViewGroups command, ReplyToken<ViewGroups.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void viewNext(
+            ViewNextGroups command,
+            ReplyToken<ViewNextGroups.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void consumerHeartbeat(
+            ConsumerGroupHeartbeat command,
+            ReplyToken<ConsumerGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void shareHeartbeat(
+            ShareGroupHeartbeat command,
+            ReplyToken<ShareGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void describeShare(
+            ShareGroupDescribe command,
+            ReplyToken<ShareGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void changeShares(
+            AlterSharedTopics command,
+            ReplyToken<AlterSharedTopics.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void sharesInitialized(
+            ShareStateInitialized command,
+            ReplyToken<ShareStateInitialized.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void sharesForgotten(
+            ShareStateDeleted command,
+            ReplyToken<ShareStateDeleted.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void streamsHeartbeat(
+            StreamsGroupHeartbeat command,
+            ReplyToken<StreamsGroupHeartbeat.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void describeStreams(
+            StreamsGroupDescribe command,
+            ReplyToken<StreamsGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+
+    void describeConsumer(
+            ConsumerGroupDescribe command,
+            ReplyToken<ConsumerGroupDescribe.Reply> replyTo,
+            DecisionBuilder<GroupEvent> decisionBuilder);
+}

@@ -1,0 +1,11 @@
+package io.millrace.coordinator.group.command;
+
+import io.millrace.coordinator.Effect;
+import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
+import java.util.List;
+
+/**
+ * An effect that initializes a share group's state for these partitions and reports back with {@link
+ * ShareStateInitialized}. Immutable.
+ */
+public record InitializeShareState(String groupId, List<SharedTopic> topics) implements Effect {}

@@ -1,0 +1,233 @@
+package io.millrace.coordinator.group.offset;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.HeapShare;
+import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.group.command.DeleteGroup;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.OffsetDelete;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.command.SkipRecords;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.shared.GroupErrors;
+import io.millrace.coordinator.group.shared.GroupLookup;
+import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.shared.TopicCatalog;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Handles offset commands for groups of every protocol. Has no state of its own. */
+public final class OffsetCommandHandler {
+    private final GroupSettings.Offsets settings;
+    private final GroupLookup groups;
+    private final CommittedOffsets offsets;
+    private final TopicCatalog topics;
+    private final HeapShare heap;
+
+    public OffsetCommandHandler(
+            GroupSettings.Offsets settings,
+            GroupLookup groups,
+            CommittedOffsets offsets,
+            TopicCatalog topics,
+            HeapShare heap) {
+        this.settings = settings;
+        this.groups = groups;
+        this.offsets = offsets;
+        this.topics = topics;
+        this.heap = heap;
+    }
+
+    public void commit(
+            OffsetCommit commit, ReplyToken<OffsetCommit.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<? extends Group> group = groups.byId(commit.groupId());
+        Optional<OperationError> refusal =
+                group.map(known -> known.admitCommit(commit)).orElseGet(() -> admitWithoutGroup(commit));
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        OffsetAdmission admission = new OffsetAdmission(commit, group, offsets, heap);
+        List<OffsetCommit.StoredPosition> stored =
+                new ArrayList<>(commit.positions().size());
+        for (OffsetCommit.Position position : commit.positions()) {
+            Optional<OperationError> stale = admitTopic(position)
+                    .or(() -> group.flatMap(known -> known.admitPosition(commit, position)))
+                    .or(() -> admission.refusalOf(position));
+            stored.add(new OffsetCommit.StoredPosition(
+                    position.partition(), stale.isPresent() ? stale : store(commit, position, decisionBuilder)));
+        }
+        decisionBuilder.answer(replyTo, new OffsetCommit.Reply(stored));
+    }
+
+    /** If the group does not exist, any client that does not claim membership may commit offsets. */
+    private static Optional<OperationError> admitWithoutGroup(OffsetCommit commit) {
+        if (commit.generationId() < 0) {
+            return Optional.empty();
+        }
+        Reason reason = commit.supportsMemberEpochs() ? Reason.GROUP_ID_NOT_FOUND : Reason.ILLEGAL_GENERATION;
+        return Optional.of(new OperationError(
+                reason, "Group '" + commit.groupId() + "' does not exist. The member must rejoin the group."));
+    }
+
+    /**
+     * The topic may have been deleted while the commit was in flight. It must not overwrite an offset of a recreated
+     * topic.
+     */
+    private Optional<OperationError> admitTopic(OffsetCommit.Position position) {
+        boolean there = position.topicId().equals(TopicId.ZERO)
+                || topics.byId(position.topicId()).isPresent();
+        return there
+                ? Optional.empty()
+                : Optional.of(new OperationError(
+                        Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                        "Cannot commit an offset for " + position.partition() + " because the topic was deleted."));
+    }
+
+    private Optional<OperationError> store(
+            OffsetCommit commit, OffsetCommit.Position position, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (position.metadata().length() > settings.metadataMaxBytes()) {
+            return Optional.of(new OperationError(
+                    Reason.OFFSET_METADATA_TOO_LARGE,
+                    "The offset metadata for " + position.partition() + " has "
+                            + position.metadata().length() + " characters, and the maximum is "
+                            + settings.metadataMaxBytes() + " (offset.metadata.max.bytes)."));
+        }
+        CommittedOffset committed = new CommittedOffset(
+                position.topicId(),
+                position.offset(),
+                position.leaderEpoch(),
+                position.metadata(),
+                decisionBuilder.nowMs(),
+                commit.retentionMs().map(retentionMs -> decisionBuilder.nowMs() + retentionMs));
+        decisionBuilder.emit(commit.transaction()
+                .<GroupEvent>map(transaction -> new GroupEvent.TransactionalOffsetCommitted(
+                        transaction.producerId(),
+                        transaction.producerEpoch(),
+                        commit.groupId(),
+                        position.partition(),
+                        committed))
+                .orElseGet(() -> new GroupEvent.OffsetCommitted(commit.groupId(), position.partition(), committed)));
+        return Optional.empty();
+    }
+
+    public void skip(
+            SkipRecords skip, ReplyToken<SkipRecords.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        long now = offsets.find(skip.groupId(), skip.partition())
+                .filter(committed -> topics.isStill(skip.partition().topic(), committed.topicId()))
+                .map(CommittedOffset::offset)
+                .orElse(OffsetFetch.NO_OFFSET);
+        if (skip.offset() > now) {
+            CommittedOffset committed = new CommittedOffset(
+                    skip.topicId(), skip.offset(), -1, "", decisionBuilder.nowMs(), Optional.empty());
+            decisionBuilder.emit(new GroupEvent.OffsetCommitted(skip.groupId(), skip.partition(), committed));
+        }
+        decisionBuilder.answer(replyTo, new SkipRecords.Reply(Math.max(now, skip.offset())));
+    }
+
+    public void fetch(
+            OffsetFetch fetch, ReplyToken<OffsetFetch.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<OperationError> refusal = groups.byId(fetch.groupId()).flatMap(group -> group.admitFetch(fetch));
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        List<TopicPartition> partitions = fetch.partitions()
+                .orElseGet(() -> offsets.ofGroup(fetch.groupId()).entrySet().stream()
+                        .filter(entry -> topics.isStill(
+                                entry.getKey().topic(), entry.getValue().topicId()))
+                        .map(Map.Entry::getKey)
+                        .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
+                        .toList());
+        decisionBuilder.answer(
+                replyTo,
+                new OffsetFetch.Reply(partitions.stream()
+                        .map(partition -> position(fetch, partition))
+                        .toList()));
+    }
+
+    private OffsetFetch.FetchedPosition position(OffsetFetch fetch, TopicPartition partition) {
+        if (fetch.requireStable() && offsets.hasPending(fetch.groupId(), partition)) {
+            OperationError unstable = new OperationError(
+                    Reason.UNSTABLE_OFFSET_COMMIT,
+                    "Group " + fetch.groupId() + " has a pending transactional offset commit for " + partition
+                            + ". Retry the request.");
+            return absent(partition, Optional.of(unstable));
+        }
+        return offsets.find(fetch.groupId(), partition)
+                .filter(committed -> topics.isStill(partition.topic(), committed.topicId()))
+                .map(committed -> new OffsetFetch.FetchedPosition(
+                        partition, committed.offset(), committed.leaderEpoch(), committed.metadata(), Optional.empty()))
+                .orElseGet(() -> absent(partition, Optional.empty()));
+    }
+
+    private static OffsetFetch.FetchedPosition absent(TopicPartition partition, Optional<OperationError> refusal) {
+        return new OffsetFetch.FetchedPosition(
+                partition, OffsetFetch.NO_OFFSET, OffsetFetch.NO_LEADER_EPOCH, "", refusal);
+    }
+
+    public void delete(
+            OffsetDelete delete, ReplyToken<OffsetDelete.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<Group> group = groups.byId(delete.groupId());
+        Optional<OperationError> refusal = GroupErrors.ofEmptyId(delete.groupId())
+                .or(() -> group.map(Group::admitOffsetDelete)
+                        .orElseGet(() -> Optional.of(GroupErrors.noGroup(delete.groupId()))));
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        List<OffsetDelete.DeletedOffset> deleted = delete.partitions().stream()
+                .map(partition -> new OffsetDelete.DeletedOffset(
+                        partition, deleteOne(group.orElseThrow(), partition, decisionBuilder)))
+                .toList();
+        decisionBuilder.answer(replyTo, new OffsetDelete.Reply(deleted));
+    }
+
+    private Optional<OperationError> deleteOne(
+            Group group, TopicPartition partition, DecisionBuilder<GroupEvent> decisionBuilder) {
+        if (group.isSubscribedTo(partition.topic())) {
+            return Optional.of(new OperationError(
+                    Reason.GROUP_SUBSCRIBED_TO_TOPIC,
+                    "Group " + group.groupId() + " is subscribed to topic " + partition.topic()
+                            + ". Stop its consumers before deleting its offsets."));
+        }
+        forget(group.groupId(), partition, decisionBuilder);
+        return Optional.empty();
+    }
+
+    public void deleteGroup(
+            DeleteGroup delete, ReplyToken<DeleteGroup.Reply> replyTo, DecisionBuilder<GroupEvent> decisionBuilder) {
+        Optional<Group> group = groups.byId(delete.groupId());
+        Optional<OperationError> refusal =
+                group.map(Group::admitDelete).orElseGet(() -> Optional.of(GroupErrors.noGroup(delete.groupId())));
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        offsets.partitionsOf(delete.groupId())
+                .forEach(partition -> emitForgotten(delete.groupId(), partition, decisionBuilder));
+        group.orElseThrow().forgetting().forEach(decisionBuilder::emit);
+        decisionBuilder.answer(replyTo, new DeleteGroup.Reply());
+    }
+
+    private boolean forget(String groupId, TopicPartition partition, DecisionBuilder<GroupEvent> decisionBuilder) {
+        boolean there = offsets.find(groupId, partition).isPresent() || offsets.hasPending(groupId, partition);
+        if (there) {
+            emitForgotten(groupId, partition, decisionBuilder);
+        }
+        return there;
+    }
+
+    private static void emitForgotten(
+            String groupId, TopicPartition partition, DecisionBuilder<GroupEvent> decisionBuilder) {
+        decisionBuilder.emit(new GroupEvent.OffsetForgotten(groupId, partition));
+    }
+}

@@ -1,0 +1,182 @@
+package io.millrace.coordinator.group.streams;
+
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.command.StreamsGroupDescribe.TaskMove;
+import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.StateProgress;
+import io.millrace.coordinator.group.event.StreamsTopology;
+import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.task.TaskId;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The soft state of a streams group. After a failover, the new coordinator rebuilds it from heartbeats. Owned by its
+ * group.
+ */
+final class StreamsSoftState {
+    private static final int MOST_MOVES = 500;
+    private static final int MOVE_BYTES = 160;
+
+    /** The maximum number of task offsets kept per member. The assignor ignores the rest. */
+    private static final int MOST_STATES = 10_000;
+
+    private final Map<String, Long> lastHeardMs = new HashMap<>();
+    private final Map<String, Map<TaskId, Long>> offsets = new HashMap<>();
+    private final Map<String, Map<TaskId, Long>> ends = new HashMap<>();
+    private final Deque<TaskMove> moves = new ArrayDeque<>();
+    private final ReturningMembers returning = new ReturningMembers();
+    private Optional<String> shutdownBy = Optional.empty();
+    private long beganMs = Long.MIN_VALUE;
+    private long grownMs;
+    private int endpointEpoch;
+    private @Nullable Planned planned;
+    private @Nullable Hashed hashed;
+    private long taskOffsets;
+
+    private record Hashed(StreamsTopology topology, long catalogVersion, long metadataHash) {}
+
+    private record Planned(StreamsTopology topology, long metadataHash, Outcome<TopologyPlan> plan) {}
+
+    /** Returns the metadata hash of a topology's topics. Recomputed when the topology or the catalog changes. */
+    long hashOf(StreamsTopology topology, TopicCatalog catalog) {
+        long version = catalog.version();
+        Hashed known = hashed;
+        if (known == null
+                || known.catalogVersion() != version
+                || !known.topology().equals(topology)) {
+            known = new Hashed(topology, version, catalog.hashOf(topology.topics()));
+            hashed = known;
+        }
+        return known.metadataHash();
+    }
+
+    long heapBytes() {
+        return (taskOffsets + returning.lastProcesses().size()) * GroupSizes.TASK + (long) moves.size() * MOVE_BYTES;
+    }
+
+    /** Returns the plan for a topology and the current topics. Recomputed when either changes. */
+    Outcome<TopologyPlan> planOf(StreamsTopology topology, long metadataHash, TopicCatalog catalog) {
+        Planned known = planned;
+        if (known == null
+                || known.metadataHash() != metadataHash
+                || !known.topology().equals(topology)) {
+            known = new Planned(topology, metadataHash, TopologyPlan.of(topology, catalog));
+            planned = known;
+        }
+        return known.plan();
+    }
+
+    /** Whether a task is stateful in the latest plan. */
+    boolean isStateful(TaskId task) {
+        Planned known = planned;
+        return known != null
+                && known.plan() instanceof Outcome.Done<TopologyPlan> plan
+                && plan.value().tasks().isStateful(task);
+    }
+
+    ReturningMembers returning() {
+        return returning;
+    }
+
+    void heard(String memberId, long nowMs) {
+        returning.resolved(memberId);
+        lastHeardMs.put(memberId, nowMs);
+    }
+
+    Optional<Long> lastHeardMs(String memberId) {
+        return Optional.ofNullable(lastHeardMs.get(memberId));
+    }
+
+    void forget(String memberId) {
+        returning.resolved(memberId);
+        lastHeardMs.remove(memberId);
+        taskOffsets -= countOf(memberId);
+        offsets.remove(memberId);
+        ends.remove(memberId);
+    }
+
+    /** Records a member's task offsets, ignoring local state of other topologies. */
+    void note(String memberId, StateProgress progress, StreamsTopology topology) {
+        taskOffsets -= countOf(memberId);
+        progress.offsets().ifPresent(known -> offsets.put(memberId, ofTopology(known, topology)));
+        progress.ends().ifPresent(known -> ends.put(memberId, ofTopology(known, topology)));
+        taskOffsets += countOf(memberId);
+    }
+
+    private int countOf(String memberId) {
+        return offsets(memberId).size() + ends(memberId).size();
+    }
+
+    private static Map<TaskId, Long> ofTopology(Map<TaskId, Long> known, StreamsTopology topology) {
+        return known.entrySet().stream()
+                .filter(entry -> topology.part(entry.getKey().subtopology()).isPresent())
+                .limit(MOST_STATES)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    Map<TaskId, Long> offsets(String memberId) {
+        return offsets.getOrDefault(memberId, Map.of());
+    }
+
+    Map<TaskId, Long> ends(String memberId) {
+        return ends.getOrDefault(memberId, Map.of());
+    }
+
+    /** Records a join. The first member starts the initial rebalance delay. */
+    void joined(boolean first, long nowMs) {
+        if (first) {
+            beganMs = nowMs;
+            shutdownBy = Optional.empty();
+        }
+        grownMs = nowMs;
+    }
+
+    /** Returns whether the group is in its initial rebalance delay, which avoids one assignment per joining member. */
+    boolean isGrowing(long nowMs, int longestMs, int quietMs) {
+        return beganMs != Long.MIN_VALUE && nowMs < beganMs + longestMs && nowMs < grownMs + quietMs;
+    }
+
+    /** Ends the initial rebalance delay, because the first target assignment exists. */
+    void hasGrown() {
+        beganMs = Long.MIN_VALUE;
+    }
+
+    void shutDown(String memberId) {
+        shutdownBy = shutdownBy.or(() -> Optional.of(memberId));
+    }
+
+    Optional<String> shutdownBy() {
+        return shutdownBy;
+    }
+
+    void moved(List<TaskMove> news) {
+        moves.addAll(news);
+        while (moves.size() > MOST_MOVES) {
+            moves.removeFirst();
+        }
+    }
+
+    List<TaskMove> moves() {
+        return List.copyOf(moves);
+    }
+
+    int endpointEpoch() {
+        return endpointEpoch;
+    }
+
+    void endpointsChanged() {
+        endpointEpoch++;
+    }
+
+    /** After a failover, members hold endpoint epochs of the previous coordinator, which must not be reused. */
+    void loaded(long nowMs) {
+        endpointEpoch = (int) Math.floorMod(nowMs / 1_000, (long) Integer.MAX_VALUE);
+    }
+}

@@ -1,0 +1,139 @@
+package io.millrace.coordinator.transaction;
+
+import io.millrace.common.OperationError;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.ReplyToken;
+import java.util.Optional;
+
+/**
+ * Handles EndTxn requests. A retry after a lost response is recognized by its requested outcome and, in transaction
+ * version 2, by its epoch, and gets the same response as before.
+ *
+ * <pre>
+ *   version 2, not ongoing      commit, retry   commit, new   abort, retry   abort, new
+ *   Empty                       fenced          wrong state   fenced         next epoch
+ *   CompleteCommit              as before       wrong state   wrong state    next epoch
+ *   CompleteAbort               wrong state     wrong state   as before      next epoch
+ * </pre>
+ *
+ * <p>Has no state of its own.
+ */
+final class EndTransactionProcessor {
+    private final Transactions transactions;
+    private final TransactionCompletion ending;
+    private final DeferredCommands deferredCommands;
+
+    EndTransactionProcessor(
+            Transactions transactions, TransactionCompletion ending, DeferredCommands deferredCommands) {
+        this.transactions = transactions;
+        this.ending = ending;
+        this.deferredCommands = deferredCommands;
+    }
+
+    void end(
+            EndTransaction command,
+            ReplyToken<EndTransaction.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        Optional<Transaction> known = transactions.find(command.transactionalId());
+        Optional<OperationError> refusal = known.map(transaction -> identityRefusal(command, transaction))
+                .orElseGet(() ->
+                        Optional.of(TransactionErrors.unknownProducer(command.transactionalId(), command.producer())));
+        if (refusal.isPresent()) {
+            decisionBuilder.refuse(replyTo, refusal.get());
+            return;
+        }
+        Transaction transaction = known.orElseThrow();
+        if (!transaction.state().isPrepared()) {
+            endOrRepeat(command, transaction, replyTo, decisionBuilder);
+        } else if (isRepeated(command, transaction)) {
+            repeat(command, transaction, replyTo, decisionBuilder);
+        } else {
+            deferredCommands.park(
+                    command.transactionalId(),
+                    command,
+                    replyTo,
+                    decisionBuilder); // The request is for the next transaction.
+        }
+    }
+
+    private static Optional<OperationError> identityRefusal(EndTransaction command, Transaction transaction) {
+        ProducerIdentity producer = command.producer();
+        if (producer.equals(transaction.afterwards()) || isRepeated(command, transaction)) {
+            return Optional.empty();
+        }
+        boolean otherId = producer.producerId() != transaction.producer().producerId()
+                && producer.producerId() != transaction.afterwards().producerId();
+        return Optional.of(
+                otherId
+                        ? TransactionErrors.unknownProducer(command.transactionalId(), producer)
+                        : TransactionErrors.fenced(command.transactionalId(), producer));
+    }
+
+    /** Returns whether the request may be a retry of the one that led to the current state. */
+    private static boolean isRepeated(EndTransaction command, Transaction transaction) {
+        TransactionState state = transaction.state();
+        if (state == TransactionState.EMPTY || state == TransactionState.ONGOING) {
+            return false;
+        }
+        ProducerIdentity producer = command.producer();
+        if (command.clientVersion() < Transaction.EPOCH_FOR_EACH) {
+            return producer.equals(transaction.producer());
+        }
+        boolean nextEpoch = transaction.producer().equals(producer.next());
+        boolean nextId = producer.producerId() == transaction.previousProducerId()
+                && producer.epoch() == ProducerIdentity.LAST_EPOCH
+                && transaction.producer().epoch() == 0;
+        return nextEpoch || nextId;
+    }
+
+    private void endOrRepeat(
+            EndTransaction command,
+            Transaction transaction,
+            ReplyToken<EndTransaction.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        boolean ownEpochs = command.clientVersion() >= Transaction.EPOCH_FOR_EACH;
+        boolean ongoing = transaction.state() == TransactionState.ONGOING;
+        if (isRepeated(command, transaction)) {
+            repeat(command, transaction, replyTo, decisionBuilder);
+        } else if (!ongoing && (command.commit() || !ownEpochs)) {
+            decisionBuilder.refuse(
+                    replyTo, TransactionErrors.wrongState(command.transactionalId(), transaction, command.commit()));
+        } else if (!ownEpochs) {
+            decisionBuilder.answer(
+                    replyTo,
+                    new EndTransaction.Reply.Decided(
+                            ending.decide(command.transactionalId(), transaction, outcome(command), decisionBuilder)));
+        } else if (transaction.producer().isExhausted()
+                && command.freshProducerId().isEmpty()) {
+            decisionBuilder.answer(replyTo, new EndTransaction.Reply.FreshProducerIdWanted());
+        } else {
+            decisionBuilder.answer(
+                    replyTo,
+                    new EndTransaction.Reply.Decided(ending.decideWithNextEpoch(
+                            command.transactionalId(),
+                            transaction,
+                            outcome(command),
+                            command.freshProducerId(),
+                            decisionBuilder)));
+        }
+    }
+
+    private static void repeat(
+            EndTransaction command,
+            Transaction transaction,
+            ReplyToken<EndTransaction.Reply> replyTo,
+            DecisionBuilder<TransactionEvent> decisionBuilder) {
+        boolean committed = transaction.state() == TransactionState.PREPARE_COMMIT
+                || transaction.state() == TransactionState.COMPLETE_COMMIT;
+        if (committed == command.commit()) {
+            decisionBuilder.answer(replyTo, new EndTransaction.Reply.Decided(transaction.afterwards()));
+        } else {
+            decisionBuilder.refuse(
+                    replyTo, TransactionErrors.wrongState(command.transactionalId(), transaction, command.commit()));
+        }
+    }
+
+    private static TransactionState outcome(EndTransaction command) {
+        return command.commit() ? TransactionState.PREPARE_COMMIT : TransactionState.PREPARE_ABORT;
+    }
+}

@@ -1,0 +1,119 @@
+package io.millrace.http;
+
+import io.millrace.security.access.Access;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.Caller;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The caller of a request and its permissions under the current ACLs. Any code that accesses a topic, group or other
+ * resource for the request authorizes it here, by the name that it accesses. Granted permissions are recorded, so that
+ * a stream can be closed when one is revoked. Thread-safe.
+ */
+public final class CallerPermissions {
+    /** The permissions of internal requests, issued by brokers themselves. */
+    public static final CallerPermissions OF_NODE = new CallerPermissions(Access.EVERYTHING, new Caller("", ""));
+
+    private final Access access;
+    private final Caller caller;
+    private final Set<RoutePermission> granted = ConcurrentHashMap.newKeySet();
+
+    private CallerPermissions(Access access, Caller caller) {
+        this.access = access;
+        this.caller = caller;
+    }
+
+    public static CallerPermissions of(Caller caller, AclAuthorizer control) {
+        return new CallerPermissions(control.ofMoment(caller), caller);
+    }
+
+    /** Returns the caller, whose name is empty for internal requests. */
+    public Caller caller() {
+        return caller;
+    }
+
+    /** Returns the access used to filter metadata images. */
+    public Access access() {
+        return access;
+    }
+
+    public boolean have(RoutePermission routePermission) {
+        return routePermission.isIn(access);
+    }
+
+    /** Returns whether a resource is visible to the caller. */
+    public boolean see(ResourceKind kind, String name) {
+        return access.allows(Operation.DESCRIBE, kind, name);
+    }
+
+    public boolean seeTopic(String name) {
+        return see(ResourceKind.TOPIC, name);
+    }
+
+    /** Rejects the request unless the caller has this permission. */
+    public void require(RoutePermission routePermission) {
+        refuseWithout(routePermission);
+        if (this != OF_NODE) { // That instance is shared by all internal requests.
+            granted.add(routePermission);
+        }
+    }
+
+    public boolean mayRead(String topic) {
+        return have(RoutePermission.onTopic(Operation.READ, topic));
+    }
+
+    /** Rejects a caller who may read none of these topics, which a principal named in an earlier request. */
+    public void requireAnyToRead(Collection<String> topics, String namedBy) {
+        if (topics.stream().noneMatch(this::mayRead)) {
+            requireAllToRead(topics, namedBy);
+        }
+    }
+
+    /**
+     * Rejects a caller who may not read all of these topics. The names of hidden topics are revealed only to the
+     * principal who named them.
+     */
+    public void requireAllToRead(Collection<String> topics, String namedBy) {
+        for (String topic : topics) {
+            if (!mayRead(topic) && !seeTopic(topic) && !caller.principal().equals(namedBy)) {
+                throw new RequestRejectedException(
+                        ProblemCode.NOT_ALLOWED,
+                        caller.principal()
+                                + " is not authorized to READ a topic to which another user subscribed this consumer.");
+            }
+            refuseWithout(RoutePermission.onTopic(Operation.READ, topic));
+        }
+    }
+
+    /** Returns the permissions that were checked and granted. */
+    public List<RoutePermission> granted() {
+        return List.copyOf(granted);
+    }
+
+    /** Rejects the request unless the caller may create this topic or any topic. */
+    public void requireCreation(String topic) {
+        if (!access.allowsOnCluster(Operation.CREATE)) {
+            refuseWithout(RoutePermission.onTopic(
+                    Operation.CREATE, topic)); // The permission is no longer needed once the topic exists.
+        }
+    }
+
+    private void refuseWithout(RoutePermission routePermission) {
+        routePermission.complaint(access, caller.principal()).ifPresent(problem -> {
+            throw new RequestRejectedException(problem);
+        });
+    }
+
+    /** Returns the error for a previously granted permission that has been revoked, if any. */
+    public Optional<Problem> lost() {
+        return granted.stream()
+                .flatMap(routePermission -> routePermission.complaint(access, caller.principal()).stream())
+                .findFirst();
+    }
+}

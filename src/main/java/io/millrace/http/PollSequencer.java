@@ -1,0 +1,98 @@
+package io.millrace.http;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Serializes the polls of one consumer, and rolls back a poll whose response did not reach the client. Owned by the
+ * consumer's context.
+ */
+public final class PollSequencer {
+    private final String consumer;
+    private Poll latest;
+    /** The previous poll. The client may poll again before the broker notices that its connection has closed. */
+    private Poll former;
+
+    /** One poll and its rollback action. */
+    private static final class Poll {
+        final String exchange;
+        final Runnable end;
+        final Promise<Void> over = Promise.promise();
+        Runnable undo = PollSequencer::nothing;
+        boolean undelivered;
+
+        Poll(String exchange, Runnable end) {
+            this.exchange = exchange;
+            this.end = end;
+        }
+
+        boolean isOver() {
+            return over.future().isComplete();
+        }
+
+        void undo() {
+            Runnable action = undo;
+            undo = PollSequencer::nothing;
+            action.run();
+        }
+    }
+
+    /**
+     * Creates an instance with no polls.
+     *
+     * @param consumer the consumer's name, for error messages
+     */
+    public PollSequencer(String consumer) {
+        this.consumer = consumer;
+        this.latest = new Poll("", PollSequencer::nothing);
+        this.former = latest;
+        latest.over.complete();
+    }
+
+    private static void nothing() {}
+
+    /** Returns whether a poll is in progress. */
+    public boolean isPolling() {
+        return !latest.isOver();
+    }
+
+    /**
+     * Runs a poll unless another is in progress. If that poll's client has disconnected, waits for it to finish.
+     *
+     * @param exchange the request ID (see {@link ApiRequest#EXCHANGE}), or empty if delivery failures are not reported
+     * @param undo creates the rollback action for a result; it is retained until the second poll after this one
+     */
+    public <T> Future<T> poll(
+            String exchange, PollDeadline clock, Supplier<Future<T>> read, Function<T, Runnable> undo) {
+        if (isPolling() && !latest.undelivered) {
+            throw new RequestRejectedException(
+                    ProblemCode.ILLEGAL_STATE, "Another request is already polling consumer '" + consumer + "'.");
+        }
+        Poll own = new Poll(exchange, clock::end);
+        former = latest;
+        latest = own;
+        return former.over.future().compose(free -> read.get()).onComplete(done -> {
+            if (done.succeeded()) {
+                own.undo = undo.apply(done.result());
+            }
+            if (own.undelivered) {
+                own.undo();
+            }
+            own.over.complete();
+        });
+    }
+
+    /** Cancels and rolls back a poll whose response did not reach the client. */
+    public void undelivered(String exchange) {
+        for (Poll poll : List.of(latest, former)) {
+            if (!exchange.isEmpty() && poll.exchange.equals(exchange)) {
+                poll.undelivered = true;
+                poll.end.run();
+                poll.undo();
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.millrace.http;
+
+import io.millrace.security.access.Access;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A permission that a request requires: an operation on a resource. Immutable.
+ *
+ * @param masked whether masked access to the topic, without its hidden fields, is sufficient
+ */
+public record RoutePermission(Operation operation, ResourceKind kind, String name, boolean masked) {
+    public RoutePermission(Operation operation, ResourceKind kind, String name) {
+        this(operation, kind, name, false);
+    }
+
+    public static RoutePermission onCluster(Operation operation) {
+        return new RoutePermission(operation, ResourceKind.CLUSTER, ResourcePattern.CLUSTER_NAME);
+    }
+
+    public static RoutePermission onTopic(Operation operation, String name) {
+        return new RoutePermission(operation, ResourceKind.TOPIC, name);
+    }
+
+    /**
+     * The permission to view records, in full or masked. Code that requests it must apply the mask; see {@code
+     * http.masking}.
+     */
+    public static RoutePermission toLookAt(String topic) {
+        return new RoutePermission(Operation.READ, ResourceKind.TOPIC, topic, true);
+    }
+
+    public static RoutePermission onGroup(Operation operation, String name) {
+        return new RoutePermission(operation, ResourceKind.GROUP, name);
+    }
+
+    boolean isIn(Access access) {
+        return access.allows(operation, kind, masked ? ResourcePattern.masked(name) : name);
+    }
+
+    /**
+     * Returns the error for a caller who lacks this permission. It is "not found" if the caller may not even see the
+     * resource.
+     */
+    public Optional<Problem> complaint(Access access, String principal) {
+        if (isIn(access)) {
+            return Optional.empty();
+        }
+        if (operation == Operation.DESCRIBE && kind == ResourceKind.TOPIC) {
+            return Optional.of(new Problem(ProblemCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist."));
+        }
+        if (operation == Operation.DESCRIBE && kind == ResourceKind.GROUP) {
+            return Optional.of(new Problem(ProblemCode.GROUP_NOT_FOUND, "Group '" + name + "' does not exist."));
+        }
+        return Optional.of(new Problem(
+                ProblemCode.NOT_ALLOWED,
+                principal + " is not authorized to " + operation + " " + new ResourcePattern(kind, name, false)
+                        + ". An administrator can grant the permission with: millrace acl grant "
+                        + command(principal)));
+    }
+
+    /** Returns the arguments of the {@code millrace acl grant} command that grants this permission. */
+    private String command(String principal) {
+        String subject = principal.replaceFirst("^User:", "") + " " + typed(operation) + " " + typed(kind);
+        return kind == ResourceKind.CLUSTER ? subject : subject + " " + name;
+    }
+
+    private static String typed(Enum<?> word) {
+        return word.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

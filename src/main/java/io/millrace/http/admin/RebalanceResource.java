@@ -1,0 +1,219 @@
+package io.millrace.http.admin;
+
+import static io.millrace.http.BodySchema.listOf;
+import static io.millrace.http.BodySchema.number;
+import static io.millrace.http.BodySchema.object;
+import static io.millrace.http.BodySchema.text;
+import static io.millrace.http.RequiredPermissions.onCluster;
+import static io.millrace.security.access.Operation.ALTER;
+
+import io.millrace.cluster.BrokerRegistration;
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.controller.placement.RebalanceProposal;
+import io.millrace.cluster.controller.placement.RebalanceProposal.Move;
+import io.millrace.cluster.controller.placement.RebalanceProposal.Place;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.JsonFields;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.service.figures.LocalReplicas;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Proposes a balanced assignment of partitions to brokers, with the data to replicate and the resulting leader counts.
+ * It does not start a reassignment. Thread-safe because it has no mutable state.
+ */
+public final class RebalanceResource {
+    private static final String SIZES_HERE = "partition-sizes";
+    private static final int MAX_PARTITION = 1_000_000;
+
+    private final ClusterView cluster;
+    private final LocalReplicas replicas;
+    private final ScatterGather nodes;
+
+    public RebalanceResource(ClusterView cluster, LocalReplicas replicas, ScatterGather nodes) {
+        this.cluster = cluster;
+        this.replicas = replicas;
+        this.nodes = nodes;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        nodes.registerNow(SIZES_HERE, this::sizesHere);
+        routes.post("/admin/reassignments/proposal", onCluster(ALTER), this::propose)
+                .takes(object().needs(
+                                "partitions",
+                                listOf(object().needs("topic", text()).needs("partition", number())))
+                        .with("brokers", listOf(number()))
+                        .with("replicas", number()))
+                .asking();
+    }
+
+    private record Wish(List<Place> places, List<Integer> brokers, Optional<Integer> replicas) {}
+
+    /**
+     * Parses a body such as {@code {"partitions": [{"topic": "t", "partition": 0}], "brokers": [1, 2], "replicas": 2}}.
+     * The last two fields are optional.
+     */
+    private static Wish wish(ApiRequest request) {
+        JsonFields body = request.json();
+        List<Place> places = new ArrayList<>();
+        for (JsonFields partition : body.objects("partitions")) {
+            places.add(new Place(
+                    partition.requiredText("topic"), (int) partition.requiredNumber("partition", 0, MAX_PARTITION)));
+            partition.end();
+        }
+        List<Integer> brokers = body.numbers("brokers");
+        Optional<Integer> count = body.number("replicas", 1, Short.MAX_VALUE).map(Long::intValue);
+        body.end();
+        return new Wish(places, brokers, count);
+    }
+
+    private Future<ApiReply> propose(ApiRequest request) {
+        Wish wish = wish(request);
+        ClusterImage image = cluster.image();
+        List<Integer> ready = RebalanceProposal.candidates(image);
+        List<Integer> brokers = wish.brokers().isEmpty() ? ready : wish.brokers();
+        if (!ready.containsAll(brokers) || brokers.isEmpty()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "Some of the brokers " + brokers + " cannot accept partitions. Eligible brokers: " + ready + ".");
+        }
+        if (wish.replicas().filter(count -> count > brokers.size()).isPresent()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "Replication factor " + wish.replicas().get() + " is larger than the number of available brokers: "
+                            + brokers + ".");
+        }
+        RebalanceProposal proposal = RebalanceProposal.of(image, wish.places(), brokers, wish.replicas());
+        return nodes.ask(SIZES_HERE, request).map(answers -> {
+            Map<Place, Long> sizes = new HashMap<>();
+            answers.found().forEach(size -> sizes.put(place(size), size.getLong("size_bytes")));
+            return ApiReply.json(toJson(image, proposal, sizes, brokers.size()));
+        });
+    }
+
+    private static Place place(JsonObject partition) {
+        return new Place(partition.getString("topic"), partition.getInteger("partition"));
+    }
+
+    private JsonArray sizesHere(ApiRequest request) {
+        Set<Place> wanted = new HashSet<>(wish(request).places());
+        JsonArray sizes = new JsonArray();
+        for (String name : wanted.stream().map(Place::topic).collect(Collectors.toSet())) {
+            cluster.image().topic(name).map(replicas::of).orElse(List.of()).stream()
+                    .filter(replica -> replica.serves() && wanted.contains(new Place(name, replica.partition())))
+                    .forEach(replica -> sizes.add(new JsonObject()
+                            .put("topic", name)
+                            .put("partition", replica.partition())
+                            .put("size_bytes", replica.sizeBytes())));
+        }
+        return sizes;
+    }
+
+    private static JsonObject toJson(
+            ClusterImage image, RebalanceProposal proposal, Map<Place, Long> sizes, int brokers) {
+        JsonArray partitions = new JsonArray();
+        long copiedBytes = 0;
+        int moving = 0;
+        for (Move move : proposal.moves()) {
+            long size = sizes.getOrDefault(move.place(), 0L);
+            copiedBytes += size
+                    * move.to().stream()
+                            .filter(node -> !move.from().contains(node))
+                            .count();
+            moving += move.from().equals(move.to()) ? 0 : 1;
+            partitions.add(new JsonObject()
+                    .put("topic", move.place().topic())
+                    .put("partition", move.place().partition())
+                    .put("leader", move.leader())
+                    .put("from", new JsonArray(move.from()))
+                    .put("to", new JsonArray(move.to()))
+                    .put("size_bytes", sizes.get(move.place()))
+                    .put("stays_because", obstacle(image, move, brokers).orElse(null)));
+        }
+        return new JsonObject()
+                .put("partitions", partitions)
+                .put("moving_partitions", moving)
+                .put("copied_bytes", copiedBytes)
+                .put("brokers", brokers(image, proposal));
+    }
+
+    /** Returns why a partition is not moved, unless it is already in the right place. */
+    private static Optional<String> obstacle(ClusterImage image, Move move, int brokers) {
+        int copies = move.from().size();
+        if (!move.to().equals(move.from())) {
+            return Optional.empty();
+        }
+        if (move.leader() == PartitionRegistration.NO_LEADER) {
+            String away = move.from().stream()
+                    .filter(node -> !isActive(image, node))
+                    .map(String::valueOf)
+                    .collect(Collectors.joining(", "));
+            return Optional.of("The partition is offline and cannot be reassigned. Its data is on broker " + away
+                    + ". Restart that broker to bring the partition online, then reassign it.");
+        }
+        return copies > brokers
+                ? Optional.of("Replication factor " + copies
+                        + " is larger than the number of available brokers with free disk space (" + brokers
+                        + "). Start the brokers that are down, free disk space, or add a broker.")
+                : Optional.empty();
+    }
+
+    private static boolean isActive(ClusterImage image, int node) {
+        BrokerRegistration broker = image.brokers().get(node);
+        return broker != null && broker.active();
+    }
+
+    /** Returns each broker's cluster-wide leader and replica counts, before and after. */
+    private static JsonArray brokers(ClusterImage image, RebalanceProposal proposal) {
+        Map<Place, List<Integer>> moved = proposal.moves().stream()
+                .filter(move -> !move.to().equals(move.from()))
+                .collect(Collectors.toMap(Move::place, Move::to));
+        Map<Integer, int[]> counts = new HashMap<>();
+        image.topicsByName()
+                .values()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    List<Integer> then = moved.get(new Place(topic.name(), partition.partition()));
+                    List<Integer> now = partition.targetReplicas();
+                    count(counts, partition.leader(), 0);
+                    count(counts, then == null ? partition.leader() : then.get(0), 1);
+                    now.forEach(node -> count(counts, node, 2));
+                    (then == null ? now : then).forEach(node -> count(counts, node, 3));
+                }));
+        JsonArray brokers = new JsonArray();
+        image.brokers().values().stream()
+                .map(BrokerRegistration::nodeId)
+                .sorted()
+                .forEach(node -> {
+                    int[] of = counts.getOrDefault(node, new int[4]);
+                    brokers.add(new JsonObject()
+                            .put("id", node)
+                            .put("leads_before", of[0])
+                            .put("leads_after", of[1])
+                            .put("replicas_before", of[2])
+                            .put("replicas_after", of[3]));
+                });
+        return brokers;
+    }
+
+    private static void count(Map<Integer, int[]> counts, int node, int what) {
+        if (node != PartitionRegistration.NO_LEADER) {
+            counts.computeIfAbsent(node, first -> new int[4])[what]++;
+        }
+    }
+}

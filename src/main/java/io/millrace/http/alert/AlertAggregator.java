@@ -1,0 +1,173 @@
+package io.millrace.http.alert;
+
+import io.millrace.cluster.BrokerRegistration;
+import io.millrace.cluster.ClusterView;
+import io.millrace.common.Clock;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.service.figures.QuorumStatus;
+import io.millrace.service.metadata.ConfigService;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Aggregates alerts from all brokers, each of which reports on its groups and disks. A condition that a restart could
+ * explain is pending ("young") and not raised yet. Thread-safe because its state is.
+ */
+public final class AlertAggregator {
+    static final String NO_QUORUM = "no_quorum";
+
+    private static final String HERE = "alerts";
+
+    private final ClusterView cluster;
+    private final Supplier<QuorumStatus> quorum;
+    private final LocalAlertDetector here;
+    private final ConfigService configs;
+    private final ScatterGather nodes;
+    private final Clock clock;
+    private final LongSupplier nowMs;
+    private final long afterMs;
+    private final ClusterConditions conditions;
+    private final ConditionAges silence = new ConditionAges();
+    private final ConditionAges quorumLoss = new ConditionAges();
+
+    /**
+     * Creates the aggregator.
+     *
+     * @param nowMs the wall clock
+     */
+    public AlertAggregator(
+            ClusterView cluster,
+            Supplier<QuorumStatus> quorum,
+            LocalAlertDetector here,
+            ConfigService configs,
+            ScatterGather nodes,
+            Clock clock,
+            LongSupplier nowMs) {
+        this.cluster = cluster;
+        this.quorum = quorum;
+        this.here = here;
+        this.configs = configs;
+        this.nodes = nodes;
+        this.clock = clock;
+        this.nowMs = nowMs;
+        this.afterMs = configs.effective().alerts().afterMs();
+        this.conditions = new ClusterConditions(afterMs, configs.minInsyncReplicas());
+    }
+
+    /** Starts the periodic checks of brokers, partitions and local state, and starts serving other brokers. */
+    public void start(Vertx vertx, long intervalMs) {
+        nodes.register(HERE, request -> here.look(afterMs).map(ApiReply::json));
+        vertx.setPeriodic(intervalMs, look -> {
+            conditions.look(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
+            here.look(afterMs);
+            noQuorum();
+        });
+    }
+
+    /**
+     * All current findings, grouped by status. Immutable.
+     *
+     * @param heard the brokers that responded
+     */
+    record Findings(
+            long timeMs,
+            List<JsonObject> alerts,
+            List<JsonObject> young,
+            List<JsonObject> notices,
+            List<Integer> silent,
+            List<Integer> heard) {
+        Findings {
+            alerts = List.copyOf(alerts);
+            young = List.copyOf(young);
+            notices = List.copyOf(notices);
+            silent = List.copyOf(silent);
+            heard = List.copyOf(heard);
+        }
+
+        ApiReply reply() {
+            return ApiReply.json(new JsonObject()
+                    .put("time_ms", timeMs)
+                    .put("alerts", new JsonArray(alerts))
+                    .put("young", new JsonArray(young))
+                    .put("notices", new JsonArray(notices))
+                    .put("unanswered", new JsonArray(silent)));
+        }
+    }
+
+    /** Returns the current findings. Muted alerts have {@code muted} and {@code muted_until_ms} set. */
+    Future<Findings> standing() {
+        ApiRequest question =
+                new ApiRequest(HttpMethod.GET, "/admin/alerts", Map.of(), Map.of(), Map.of(), Buffer.buffer());
+        conditions.look(cluster.image(), clock.nowNanos(), nowMs.getAsLong());
+        List<Integer> asked = cluster.image().reachableBrokers().stream()
+                .map(BrokerRegistration::nodeId)
+                .toList();
+        return nodes.ask(HERE, question, asked).map(answers -> {
+            List<JsonObject> all = new ArrayList<>(noQuorum());
+            all.addAll(conditions.found());
+            all.addAll(answers.found());
+            all.addAll(silent(answers.unanswered()));
+            MutedAlerts muted = MutedAlerts.of(configs.effective().alerts().muted());
+            List<JsonObject> marked = all.stream()
+                    .map(alert -> alert.copy().put("name", Alerts.name(alert)))
+                    .map(alert -> muted.of(alert, nowMs.getAsLong())
+                            .map(mute -> alert.copy()
+                                    .put("muted", true)
+                                    .put("muted_until_ms", mute.untilMs().orElse(null)))
+                            .orElse(alert))
+                    .toList();
+            Predicate<JsonObject> young = Alerts::isYoung;
+            Predicate<JsonObject> notice = Alerts::isNotice;
+            return new Findings(
+                    nowMs.getAsLong(),
+                    marked.stream().filter(young.or(notice).negate()).toList(),
+                    marked.stream().filter(young.and(notice.negate())).toList(),
+                    marked.stream().filter(notice).toList(),
+                    answers.unanswered(),
+                    asked.stream()
+                            .filter(node -> !answers.unanswered().contains(node))
+                            .toList());
+        });
+    }
+
+    /** Raised immediately, because a rolling restart cannot explain it. */
+    private List<JsonObject> noQuorum() {
+        QuorumStatus status = quorum.get();
+        long now = clock.nowNanos();
+        quorumLoss.observe(status.isLost() ? List.of(NO_QUORUM) : List.of(), now);
+        if (!status.isLost()) {
+            return List.of();
+        }
+        JsonObject alert = Alerts.of(NO_QUORUM, Alerts.CRITICAL, status.message())
+                .put("waits_for", new JsonArray(status.unreachable()));
+        return List.of(Alerts.lasting(alert, quorumLoss.ageMs(NO_QUORUM, now), 0, nowMs.getAsLong()));
+    }
+
+    private List<JsonObject> silent(List<Integer> unanswered) {
+        long now = clock.nowNanos();
+        silence.observe(unanswered.stream().map(String::valueOf).toList(), now);
+        return unanswered.stream()
+                .map(node -> Alerts.lasting(
+                        Alerts.of(
+                                        "node_silent",
+                                        Alerts.CRITICAL,
+                                        "Broker " + node + " does not respond to status requests.")
+                                .put("broker", node),
+                        silence.ageMs(String.valueOf(node), now),
+                        afterMs,
+                        nowMs.getAsLong()))
+                .toList();
+    }
+}

@@ -1,0 +1,247 @@
+package io.millrace.http.alert;
+
+import io.millrace.cluster.ClusterView;
+import io.millrace.common.Clock;
+import io.millrace.common.SocketErrorMessages;
+import io.millrace.config.AlertConfig;
+import io.millrace.service.metadata.ConfigService;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notifies the configured receivers when alerts are raised and resolved. The controller does this for all brokers;
+ * without a quorum, the survivor with the lowest node ID does.
+ *
+ * <p>Each notification is the difference from the state last delivered. Nothing is queued, and a receiver that was
+ * unreachable later gets the then-current state. A new controller assumes that older alerts were already delivered.
+ * Confined to one event loop.
+ */
+public final class AlertNotifier {
+    private static final Logger log = LoggerFactory.getLogger(AlertNotifier.class);
+
+    private static final long MAX_PAUSE_MS = 300_000;
+    /** Shorter than the timeout of the client that requests the test. */
+    private static final long TEST_TIMEOUT_MS = 15_000;
+
+    private final Vertx vertx;
+    private final Context context;
+    private final AlertAggregator board;
+    private final ConfigService configs;
+    private final ClusterView cluster;
+    private final Clock clock;
+    private final LongSupplier nowMs;
+    private final BooleanSupplier isOurs;
+    private final long intervalMs;
+
+    private final LastKnownAlerts lastKnownAlerts = new LastKnownAlerts();
+
+    private List<Told> receivers = List.of();
+    private List<Object> settings = List.of();
+    private long controllerSinceMs = -1;
+    private boolean looking;
+
+    /**
+     * Creates the notifier.
+     *
+     * @param nowMs the wall clock
+     * @param isOurs whether this broker is currently responsible: it is serving, and is the controller or reports in
+     *     its place
+     * @param intervalMs the interval between alert checks
+     */
+    public AlertNotifier(
+            Vertx vertx,
+            AlertAggregator board,
+            ConfigService configs,
+            ClusterView cluster,
+            Clock clock,
+            LongSupplier nowMs,
+            BooleanSupplier isOurs,
+            long intervalMs) {
+        this.vertx = vertx;
+        this.context = vertx.getOrCreateContext();
+        this.board = board;
+        this.configs = configs;
+        this.cluster = cluster;
+        this.clock = clock;
+        this.nowMs = nowMs;
+        this.isOurs = isOurs;
+        this.intervalMs = intervalMs;
+    }
+
+    /** A receiver and the alerts delivered to it. Confined to the same event loop. */
+    private static final class Told {
+        private final AlertReceiver receiver;
+        private Map<String, JsonObject> known = new HashMap<>();
+        private boolean telling;
+        private long pauseMs;
+        private long nextMs;
+
+        Told(AlertReceiver receiver) {
+            this.receiver = receiver;
+        }
+    }
+
+    public void start() {
+        context.runOnContext(begin -> vertx.setPeriodic(intervalMs, tick -> look()));
+    }
+
+    private void look() {
+        if (!isOurs.getAsBoolean() && !owesEndOfQuorumLoss()) {
+            controllerSinceMs = -1;
+            replace(List.of());
+            settings = List.of();
+            return;
+        }
+        if (controllerSinceMs < 0) {
+            controllerSinceMs = nowMs.getAsLong();
+        }
+        AlertConfig config = configs.effective().alerts();
+        List<Object> wanted = List.of(config.webhook(), config.mailServer(), config.mailFrom(), config.mailTo());
+        if (!wanted.equals(settings)) {
+            settings = wanted;
+            replace(receivers(config));
+        }
+        if (receivers.isEmpty() || looking) {
+            return;
+        }
+        looking = true;
+        Future.succeededFuture().compose(begin -> board.standing()).onComplete(found -> {
+            looking = false;
+            if (found.succeeded()) {
+                Map<String, JsonObject> standing = new HashMap<>();
+                found.result().alerts().stream()
+                        .filter(alert -> !alert.getBoolean("muted", false))
+                        .forEach(alert -> standing.put(Alerts.key(alert), alert));
+                Set<Integer> silent = new HashSet<>(cluster.image().brokers().keySet());
+                silent.removeAll(found.result().heard());
+                long now = clock.nowNanos();
+                receivers.forEach(told -> tell(told, lastKnownAlerts.added(told.known, standing, silent, now)));
+            }
+        });
+    }
+
+    /** The survivor that reported a lost quorum also reports its return, because the next controller never saw that alert. */
+    private boolean owesEndOfQuorumLoss() {
+        return receivers.stream()
+                .flatMap(told -> told.known.values().stream())
+                .anyMatch(alert -> Alerts.kind(alert).equals(AlertAggregator.NO_QUORUM));
+    }
+
+    private void replace(List<Told> next) {
+        receivers.forEach(told -> told.receiver.close());
+        receivers = next;
+    }
+
+    /** Returns the receivers without their passwords. Empty if no valid address is configured. */
+    List<String> named() {
+        List<Told> now = receivers(configs.effective().alerts());
+        now.forEach(told -> told.receiver.close());
+        return now.stream().map(told -> told.receiver.toString()).toList();
+    }
+
+    /**
+     * Sends a test notification to every receiver.
+     *
+     * @return the error for each receiver, or an empty string on success
+     */
+    Future<Map<String, String>> tryOut() {
+        List<Told> now = receivers(configs.effective().alerts());
+        JsonObject alert = Alerts.of(
+                "test", Alerts.WARNING, "This is a test alert, sent to verify that notifications are delivered.");
+        AlertNotification news =
+                new AlertNotification(List.of(Alerts.lasting(alert, 0, 0, nowMs.getAsLong())), List.of());
+        Map<String, String> outcomes = new ConcurrentSkipListMap<>();
+        List<Future<Void>> told = now.stream()
+                .map(each -> each.receiver
+                        .tell(news, cluster.image().clusterId())
+                        .timeout(TEST_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                        .onComplete(done -> each.receiver.close())
+                        .transform(done -> {
+                            outcomes.put(
+                                    each.receiver.toString(),
+                                    done.succeeded() ? "" : SocketErrorMessages.of(done.cause()));
+                            return Future.<Void>succeededFuture();
+                        }))
+                .toList();
+        return Future.join(told).map(all -> outcomes);
+    }
+
+    private List<Told> receivers(AlertConfig config) {
+        List<Told> found = new ArrayList<>();
+        if (!config.webhook().isEmpty()) {
+            add(
+                    found,
+                    "alert.webhook.url",
+                    () -> new Webhook(vertx, config.webhook().reveal()));
+        }
+        if (!config.mailServer().isEmpty() && !config.mailTo().isEmpty()) {
+            add(
+                    found,
+                    "alert.mail.server",
+                    () -> new EmailReceiver(vertx, config.mailServer().reveal(), config.mailFrom(), config.mailTo()));
+        }
+        return List.copyOf(found);
+    }
+
+    private interface Making {
+        AlertReceiver make();
+    }
+
+    private static void add(List<Told> receivers, String key, Making making) {
+        try {
+            receivers.add(new Told(making.make()));
+        } catch (IllegalArgumentException notAnAddress) {
+            log.warn("{} is not a valid alert receiver: {}", key, notAnAddress.getMessage());
+        }
+    }
+
+    private void tell(Told told, Map<String, JsonObject> standing) {
+        if (told.telling || nowMs.getAsLong() < told.nextMs) {
+            return;
+        }
+        if (told.known.isEmpty()) { // Assume delivery of the alerts that the previous controller had time to send.
+            standing.forEach((key, alert) -> {
+                if (alert.getLong("raised_ms") != null
+                        && alert.getLong("raised_ms") < controllerSinceMs - 2 * intervalMs) {
+                    told.known.put(key, alert);
+                }
+            });
+        }
+        AlertNotification news = AlertNotification.since(told.known, standing);
+        if (news.isEmpty()) {
+            return;
+        }
+        told.telling = true;
+        told.receiver
+                .tell(news, cluster.image().clusterId())
+                .onComplete(done -> context.runOnContext(back -> {
+                    told.telling = false;
+                    if (done.succeeded()) {
+                        told.known = standing;
+                        told.pauseMs = 0;
+                    } else {
+                        told.pauseMs = Math.min(MAX_PAUSE_MS, Math.max(intervalMs, told.pauseMs * 2));
+                        told.nextMs = nowMs.getAsLong() + told.pauseMs;
+                        log.warn(
+                                "Failed to send alerts to {}. Retrying in {} s: {}",
+                                told.receiver,
+                                told.pauseMs / 1_000,
+                                SocketErrorMessages.of(done.cause()));
+                    }
+                }));
+    }
+}

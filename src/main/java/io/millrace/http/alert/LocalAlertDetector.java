@@ -1,0 +1,232 @@
+package io.millrace.http.alert;
+
+import io.millrace.common.Clock;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.text.Amounts;
+import io.millrace.http.HealthCheck;
+import io.millrace.mirror.MirrorHealthChecks;
+import io.millrace.service.disk.DiskHeadroom;
+import io.millrace.service.disk.LowDiskSpaceState;
+import io.millrace.service.figures.BrokerDiagnostics;
+import io.millrace.service.figures.DiskForecast;
+import io.millrace.service.figures.LocalReplicas;
+import io.millrace.service.figures.NodeHistory;
+import io.millrace.service.group.GroupDiagnostics;
+import io.millrace.service.node.LogDirService;
+import io.millrace.service.node.LogDirService.LogDirFacts;
+import io.millrace.tables.TableAlert;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Detects alerts local to this broker: its disks, the groups and tables it coordinates, its mirrors and its remaining
+ * health checks. Thread-safe because its state is.
+ */
+public final class LocalAlertDetector {
+    private static final double HOUR_MS = 3_600_000;
+    private static final double SOON_HOURS = 24;
+    private static final long MB = 1 << 20;
+    private static final double LITTLE_LEFT = 0.05;
+    /** Health checks that are already covered by a dedicated local or cluster-wide alert. */
+    private static final List<String> TOLD_OTHERWISE = List.of("log dir", "registration");
+    /** Health checks that pass but raise a notice, and the name of the alert. */
+    private static final Map<String, String> NOTICES =
+            Map.of("login", "open_to_clients", "cluster", "open_to_nodes", "issuer", "issuer_trouble");
+    /** Health checks that pass but raise a warning, and the name of the alert. */
+    private static final Map<String, String> WARNINGS =
+            Map.of(HealthCheck.HEAP, "heap_nearly_full", HealthCheck.HEAP_LIMIT, "heap_limit_reached");
+
+    private final GroupDiagnostics groups;
+    private final MirrorHealthChecks mirrors;
+    private final Supplier<List<TableAlert>> tables;
+    private final LogDirService logDirs;
+    private final NodeHistory history;
+    private final LocalReplicas replicas;
+    private final LowDiskSpaceState reserve;
+    private final LongFunction<Map<String, String>> storeTrouble;
+    private final Supplier<List<HealthCheck>> health;
+    private final Clock clock;
+    private final LongSupplier nowMs;
+    private final int nodeId;
+    private final ConditionAges lasting = new ConditionAges();
+
+    /**
+     * Creates the detector.
+     *
+     * @param storeTrouble returns the remote storage errors that have lasted at least the given milliseconds, by alert
+     *     name
+     * @param nowMs the wall clock
+     */
+    public LocalAlertDetector(
+            GroupDiagnostics groups,
+            MirrorHealthChecks mirrors,
+            Supplier<List<TableAlert>> tables,
+            LogDirService logDirs,
+            BrokerDiagnostics insight,
+            LowDiskSpaceState reserve,
+            LongFunction<Map<String, String>> storeTrouble,
+            Supplier<List<HealthCheck>> health,
+            Clock clock,
+            LongSupplier nowMs,
+            int nodeId) {
+        this.groups = groups;
+        this.mirrors = mirrors;
+        this.tables = tables;
+        this.logDirs = logDirs;
+        this.history = insight.history();
+        this.replicas = insight.replicas();
+        this.reserve = reserve;
+        this.storeTrouble = storeTrouble;
+        this.health = health;
+        this.clock = clock;
+        this.nowMs = nowMs;
+        this.nodeId = nodeId;
+    }
+
+    /**
+     * Returns the current conditions with their timestamps. Must be called periodically, or conditions are dated from
+     * the first request that sees them.
+     *
+     * @param afterMs how long the broker may be unhealthy before an alert is raised
+     */
+    Future<JsonArray> look(long afterMs) {
+        return logDirs.describe().map(directories -> {
+            List<JsonObject> found = new ArrayList<>();
+            mirrors.standing()
+                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.sentence())
+                            .put("link", finding.link())));
+            tables.get()
+                    .forEach(finding -> found.add(Alerts.of(finding.kind(), Alerts.WARNING, finding.sentence())
+                            .put("table", finding.table())));
+            for (int index = 0; index < directories.size(); index++) {
+                ofDisk(directories.get(index), index).ifPresent(found::add);
+            }
+            for (HealthCheck check : health.get()) {
+                String kind = WARNINGS.get(check.name());
+                if (kind != null) {
+                    found.add(Alerts.of(
+                            kind, Alerts.WARNING, "Broker " + nodeId + " is " + EmbeddedMessage.ended(check.detail())));
+                }
+            }
+            List<JsonObject> unwell = ofHealth();
+            storeTrouble.apply(0).forEach((name, sentence) -> unwell.add(Alerts.of(name, Alerts.CRITICAL, sentence)));
+            ofDamage().ifPresent(unwell::add);
+            found.addAll(unwell);
+            long now = clock.nowNanos();
+            lasting.observe(found.stream().map(LocalAlertDetector::name).toList(), now);
+            found.forEach(alert -> Alerts.lasting(
+                    alert,
+                    lasting.ageMs(name(alert), now),
+                    unwell.contains(alert) && !Alerts.isNotice(alert) ? afterMs : 0,
+                    nowMs.getAsLong()));
+            groups.alerts()
+                    .forEach(alert -> found.add(Alerts.of(alert.kind().label(), Alerts.WARNING, alert.message())
+                            .put("group", alert.groupId())
+                            .put("since_ms", alert.raisedMs())
+                            .put("raised_ms", alert.raisedMs())));
+            JsonArray all = new JsonArray();
+            found.forEach(alert -> all.add(alert.put("broker", nodeId)));
+            return all;
+        });
+    }
+
+    /** Returns an identity that is stable while the condition lasts. */
+    private static String name(JsonObject alert) {
+        return Alerts.kind(alert) + " " + alert.getString("path", "") + " " + alert.getString("link", "") + " "
+                + alert.getString("table", "");
+    }
+
+    private List<JsonObject> ofHealth() {
+        List<JsonObject> found = new ArrayList<>();
+        for (HealthCheck check : health.get()) {
+            String notice = NOTICES.get(check.name());
+            if (!check.good() && !TOLD_OTHERWISE.contains(check.name())) {
+                found.add(Alerts.of(
+                        "node_unwell",
+                        Alerts.CRITICAL,
+                        "Broker " + nodeId + " is not ready: " + check.name() + " " + check.detail() + "."));
+            } else if (check.good() && notice != null) {
+                String verb = check.name().equals("issuer") ? " reports an identity provider error: " : " is ";
+                found.add(Alerts.of(
+                        notice, Alerts.NOTICE, "Broker " + nodeId + verb + EmbeddedMessage.ended(check.detail())));
+            }
+        }
+        return found;
+    }
+
+    /** If other replicas are in sync, corruption is repaired before the alert is raised. */
+    private Optional<JsonObject> ofDamage() {
+        SortedMap<String, String> damaged = replicas.damaged();
+        if (damaged.isEmpty()) {
+            return Optional.empty();
+        }
+        var first = damaged.entrySet().iterator().next();
+        return Optional.of(Alerts.of(
+                "damaged_records",
+                Alerts.CRITICAL,
+                "Broker %d has corrupt records in %s. In %s %s"
+                        .formatted(
+                                nodeId, Alerts.some(List.copyOf(damaged.keySet())), first.getKey(), first.getValue())));
+    }
+
+    private Optional<JsonObject> ofDisk(LogDirFacts directory, int index) {
+        String place = "Log directory " + directory.path() + " on broker " + nodeId;
+        Optional<DiskHeadroom> little = reserve.of(directory.path());
+        boolean full = directory.usableBytes() >= 0 && directory.usableBytes() < MB;
+        List<String> unwritable = replicas.unwritable(directory.path(), full);
+        Optional<JsonObject> found;
+        if (directory.offlineReason().isPresent()) {
+            found = Optional.of(Alerts.of(
+                    "log_dir_offline",
+                    Alerts.CRITICAL,
+                    place + " is offline: " + directory.offlineReason().get()));
+        } else if (little.isPresent()) {
+            found = Optional.of(ofRoom(little.get()));
+        } else if (directory.usableBytes() < directory.totalBytes() * LITTLE_LEFT) {
+            found = Optional.of(Alerts.of(
+                    "disk_nearly_full",
+                    Alerts.CRITICAL,
+                    place
+                            + (full
+                                    ? " is full"
+                                    : " has only " + Amounts.count(directory.usableBytes() / MB) + " MB free")
+                            + (unwritable.isEmpty() ? "." : ". " + cannotBeWritten(unwritable))));
+        } else if (!unwritable.isEmpty()) {
+            found = Optional.of(Alerts.of(
+                    "log_dir_failing",
+                    Alerts.CRITICAL,
+                    place + " has write errors. " + cannotBeWritten(unwritable)
+                            + " See the broker log for the cause."));
+        } else {
+            OptionalDouble hours = DiskForecast.hoursLeft(history, index, directory.usableBytes());
+            found = hours.isPresent() && hours.getAsDouble() < SOON_HOURS
+                    ? Optional.of(Alerts.of(
+                            "disk_full_soon",
+                            Alerts.WARNING,
+                            place + " will be full in " + Amounts.duration((long) (hours.getAsDouble() * HOUR_MS))
+                                    + " at the current rate."))
+                    : Optional.empty();
+        }
+        return found.map(alert -> alert.put("path", directory.path().toString()));
+    }
+
+    private static String cannotBeWritten(List<String> partitions) {
+        return Amounts.count(partitions.size(), "partition") + " cannot be written: " + Alerts.some(partitions) + ".";
+    }
+
+    private static JsonObject ofRoom(DiskHeadroom room) {
+        return room.refuses()
+                ? Alerts.of("disk_refuses_producers", Alerts.CRITICAL, room.describe())
+                : Alerts.of("disk_slows_producers", Alerts.WARNING, room.describe());
+    }
+}

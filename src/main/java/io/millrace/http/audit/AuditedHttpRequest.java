@@ -1,0 +1,70 @@
+package io.millrace.http.audit;
+
+import io.millrace.audit.AuditKind;
+import io.millrace.http.Endpoint;
+import io.millrace.http.RoutePermission;
+import io.millrace.security.access.Operation;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The action that an HTTP request attempts, as determined from its method, path and query. Immutable.
+ *
+ * @param route the path in OpenAPI syntax
+ * @param changes whether the request modifies state
+ * @param rights the permissions it requires
+ */
+record AuditedHttpRequest(
+        String method,
+        String route,
+        Map<String, String> path,
+        Map<String, String> query,
+        boolean changes,
+        List<RoutePermission> rights) {
+    private static final List<String> OF_THE_CLUSTER = List.of(
+            "/admin/users",
+            "/admin/acls",
+            "/admin/roles",
+            "/admin/quotas",
+            "/admin/tokens",
+            "/admin/brokers",
+            "/admin/cluster",
+            "/admin/alerts");
+
+    /** Used before the body is read. Any request that is not read-only counts as a change. */
+    static AuditedHttpRequest of(
+            Endpoint endpoint, Map<String, String> path, Map<String, String> query, List<RoutePermission> rights) {
+        String method = endpoint.method().name();
+        return new AuditedHttpRequest(method, endpoint.path(), path, query, !method.equals("GET"), rights);
+    }
+
+    /** Returns the method and route. */
+    String name() {
+        return method + " " + route;
+    }
+
+    AuditKind kind() {
+        if (route.startsWith("/consumers/")) {
+            return AuditKind.CONSUME;
+        }
+        if (!changes) {
+            return rights.stream().anyMatch(routePermission -> routePermission.operation() == Operation.READ)
+                    ? AuditKind.CONSUME
+                    : AuditKind.DESCRIBE;
+        }
+        if (route.startsWith("/topics/")) {
+            return AuditKind.PRODUCE;
+        }
+        return OF_THE_CLUSTER.stream().anyMatch(route::startsWith) ? AuditKind.ADMIN : AuditKind.MANAGEMENT;
+    }
+
+    /** Returns a path target that no permission covers, such as a user. Empty if there is none. */
+    Map.Entry<String, String> subject() {
+        return Stream.of("user", "role", "broker", "subject", "context")
+                .filter(path::containsKey)
+                .map(name -> Map.entry(name, path.getOrDefault(name, "")))
+                .findFirst()
+                .orElse(Map.entry("cluster", ""));
+    }
+}

@@ -1,0 +1,175 @@
+package io.millrace.http.audit;
+
+import io.millrace.audit.Activity;
+import io.millrace.audit.AuditAction;
+import io.millrace.audit.AuditKind;
+import io.millrace.audit.AuditOutcome;
+import io.millrace.audit.AuditedApi;
+import io.millrace.audit.ConfigChangeFormatter;
+import io.millrace.config.key.ConfigTable;
+import io.millrace.http.RoutePermission;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Builds audit events for requests to any route. Stateless. */
+final class RouteAuditEvents {
+    /** The only change whose target is named only in the body. */
+    private static final String NEW_TOPIC = "POST /admin/topics";
+
+    private static final String QUOTAS = "PATCH /admin/quotas";
+
+    private RouteAuditEvents() {}
+
+    /**
+     * Builds one event for each resource that a request targeted.
+     *
+     * @param reply empty if the request was rejected
+     */
+    static List<AuditAction> of(
+            AuditedHttpRequest auditedHttpRequest, JsonObject body, JsonObject reply, AuditOutcome auditOutcome) {
+        if (auditedHttpRequest.name().equals(QUOTAS)) {
+            return List.of(quota(auditedHttpRequest, body, reply, auditOutcome));
+        }
+        if (auditedHttpRequest.name().equals(NEW_TOPIC)) {
+            AuditedApi api = new AuditedApi(
+                    auditedHttpRequest.kind(), Activity.CREATED, NEW_TOPIC, Operation.CREATE, ResourceKind.TOPIC);
+            return List.of(new AuditAction(api, Objects.toString(body.getValue("topic_name"), ""), auditOutcome));
+        }
+        String detail = detail(auditedHttpRequest, body);
+        return auditedHttpRequest.rights().stream()
+                .map(routePermission -> new AuditAction(
+                        api(auditedHttpRequest, routePermission),
+                        name(auditedHttpRequest, routePermission),
+                        detail,
+                        before(auditedHttpRequest, reply),
+                        auditOutcome))
+                .toList();
+    }
+
+    /** Records the quota entity, in the same notation as events of the Kafka API, and the new values. */
+    private static AuditAction quota(
+            AuditedHttpRequest auditedHttpRequest, JsonObject body, JsonObject reply, AuditOutcome auditOutcome) {
+        AuditedApi api = new AuditedApi(
+                auditedHttpRequest.kind(),
+                Activity.UPDATED,
+                QUOTAS,
+                Operation.ALTER_CONFIGS,
+                ResourceKind.CLUSTER,
+                "quota");
+        Set<String> changed = object(body, "quotas").fieldNames();
+        // Prefer the stored values, because the request may use units.
+        JsonObject after = reply.containsKey("quotas") ? object(reply, "quotas") : object(body, "quotas");
+        JsonObject before = object(reply, "before");
+        return new AuditAction(
+                api,
+                object(body, "entity").stream()
+                        .map(part -> part.getKey() + "=" + Objects.toString(part.getValue(), "(default)"))
+                        .collect(Collectors.joining(", ")),
+                changed.stream()
+                        .map(kind -> after.getValue(kind) == null ? kind + " unset" : kind + "=" + after.getValue(kind))
+                        .collect(Collectors.joining(", ")),
+                changed.stream()
+                        .filter(before::containsKey)
+                        .map(kind -> kind + "=" + before.getValue(kind))
+                        .collect(Collectors.joining(", ")),
+                auditOutcome);
+    }
+
+    private static JsonObject object(JsonObject from, String field) {
+        return from.getValue(field) instanceof JsonObject object ? object : new JsonObject();
+    }
+
+    /** Returns the values that a config change replaced, if its response includes them. */
+    private static String before(AuditedHttpRequest auditedHttpRequest, JsonObject reply) {
+        if (!(reply.getValue("changes") instanceof JsonArray changes)) {
+            return "";
+        }
+        boolean ofTopic = auditedHttpRequest.path().containsKey("topic");
+        return changes.stream()
+                .filter(JsonObject.class::isInstance)
+                .map(JsonObject.class::cast)
+                .filter(change -> change.getValue("before") != null)
+                .map(change -> setting(ofTopic, change.getString("name"), change.getValue("before")))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static AuditedApi api(AuditedHttpRequest auditedHttpRequest, RoutePermission routePermission) {
+        AuditKind kind = auditedHttpRequest.kind();
+        Activity activity = activity(auditedHttpRequest, kind);
+        return routePermission.kind() == ResourceKind.CLUSTER
+                ? new AuditedApi(
+                        kind,
+                        activity,
+                        auditedHttpRequest.name(),
+                        routePermission.operation(),
+                        routePermission.kind(),
+                        auditedHttpRequest.subject().getKey())
+                : new AuditedApi(
+                        kind, activity, auditedHttpRequest.name(), routePermission.operation(), routePermission.kind());
+    }
+
+    private static String name(AuditedHttpRequest auditedHttpRequest, RoutePermission routePermission) {
+        return routePermission.kind() == ResourceKind.CLUSTER
+                ? auditedHttpRequest.subject().getValue()
+                : routePermission.name();
+    }
+
+    private static Activity activity(AuditedHttpRequest auditedHttpRequest, AuditKind kind) {
+        if (!auditedHttpRequest.changes() || kind == AuditKind.CONSUME) {
+            return Activity.READ;
+        }
+        if (auditedHttpRequest.method().equals("DELETE")
+                || auditedHttpRequest.route().endsWith("/empty")) {
+            return Activity.DELETED;
+        }
+        boolean creates = auditedHttpRequest.method().equals("POST")
+                && auditedHttpRequest.path().isEmpty();
+        return creates ? Activity.CREATED : Activity.UPDATED;
+    }
+
+    /** Returns the non-secret parts of a body that add information to the path. */
+    private static String detail(AuditedHttpRequest auditedHttpRequest, JsonObject body) {
+        if (body.getValue("configs") instanceof JsonObject configs) {
+            boolean ofTopic = auditedHttpRequest.path().containsKey("topic");
+            return configs.getMap().entrySet().stream()
+                    .map(change -> setting(ofTopic, change.getKey(), change.getValue()))
+                    .collect(Collectors.joining(", "));
+        }
+        if (auditedHttpRequest.path().containsKey("subject")) {
+            return "subject=" + auditedHttpRequest.path().get("subject");
+        }
+        if (body.getValue("partitions") instanceof JsonArray partitions) {
+            return partitions.stream()
+                    .filter(JsonObject.class::isInstance)
+                    .map(JsonObject.class::cast)
+                    .filter(partition -> partition.containsKey("topic"))
+                    .map(RouteAuditEvents::partition)
+                    .collect(Collectors.joining(", "));
+        }
+        return Stream.of("topic", "count", "target")
+                .filter(field -> body.getValue(field) instanceof String || body.getValue(field) instanceof Number)
+                .map(field -> field + "=" + body.getValue(field))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Formats a target assignment, such as {@code orders-0=[1, 2]}. */
+    private static String partition(JsonObject partition) {
+        String name = partition.getValue("topic") + "-" + partition.getValue("partition");
+        return partition.getValue("replicas") instanceof JsonArray replicas ? name + "=" + replicas.getList() : name;
+    }
+
+    private static String setting(boolean ofTopic, String key, @Nullable Object value) {
+        return ConfigChangeFormatter.of(
+                ofTopic ? ConfigTable.TOPIC.find(key) : ConfigTable.ofNode(key),
+                key,
+                value == null ? null : value.toString());
+    }
+}

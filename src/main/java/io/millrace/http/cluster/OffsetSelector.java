@@ -1,0 +1,63 @@
+package io.millrace.http.cluster;
+
+import io.millrace.common.Outcome;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.service.data.FetchIsolation;
+import io.millrace.service.data.OffsetService.OffsetQuery;
+import io.millrace.service.data.PartitionRef;
+import io.vertx.core.Future;
+
+/**
+ * A client-specified position in every partition of a topic: {@code earliest}, {@code latest}, an offset or a
+ * timestamp.
+ */
+public sealed interface OffsetSelector {
+    record Earliest() implements OffsetSelector {}
+
+    record Latest() implements OffsetSelector {}
+
+    record AtOffset(long offset) implements OffsetSelector {}
+
+    record AtTime(long timestampMs) implements OffsetSelector {}
+
+    static OffsetSelector read(String name, String text) {
+        if (text.equals("earliest")) {
+            return new Earliest();
+        }
+        if (text.equals("latest")) {
+            return new Latest();
+        }
+        int colon = text.indexOf(':');
+        try {
+            long number = Long.parseLong(text.substring(colon + 1));
+            if (number >= 0 && text.startsWith("offset:")) {
+                return new AtOffset(number);
+            }
+            if (number >= 0 && text.startsWith("timestamp:")) {
+                return new AtTime(number);
+            }
+        } catch (NumberFormatException notANumber) {
+            // Reported below.
+        }
+        throw new RequestRejectedException(
+                ProblemCode.BAD_PARAMETER,
+                name + "=" + text
+                        + " must be earliest, latest, offset:N or timestamp:MS (milliseconds since the Unix epoch).");
+    }
+
+    /** Returns the first offset at or after this position, or the end offset if there is none. */
+    default Future<Outcome<Long>> find(RoutedOffsets offsets, PartitionRef partition, FetchIsolation isolation) {
+        OffsetQuery latest = new OffsetQuery.Latest(isolation);
+        if (this instanceof AtOffset at) {
+            return Future.succeededFuture(Outcome.done(at.offset()));
+        }
+        if (this instanceof AtTime at) {
+            return offsets.find(partition, new OffsetQuery.AtTimestamp(at.timestampMs(), isolation))
+                    .compose(found -> found instanceof Outcome.Done<Long> done && done.value() < 0
+                            ? offsets.find(partition, latest)
+                            : Future.succeededFuture(found));
+        }
+        return offsets.find(partition, this instanceof Earliest ? new OffsetQuery.Earliest() : latest);
+    }
+}

@@ -1,0 +1,147 @@
+package io.millrace.http.cluster;
+
+import io.millrace.cluster.BrokerRegistration;
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.ClusterView;
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Sends a request to every broker and merges the responses (scatter-gather). Thread-safe because it has no state of its
+ * own.
+ */
+public final class ScatterGather {
+    private static final int OK = 200;
+
+    private final ForwardedRequests forwarded;
+    private final ClusterView cluster;
+    private final long timeoutMs;
+
+    public ScatterGather(ForwardedRequests forwarded, ClusterView cluster, long timeoutMs) {
+        this.forwarded = forwarded;
+        this.cluster = cluster;
+        this.timeoutMs = timeoutMs;
+    }
+
+    /**
+     * The merged responses. Immutable.
+     *
+     * @param unanswered the brokers that did not respond or returned an error
+     */
+    public record Answers(List<JsonObject> found, List<Integer> unanswered) {
+        public Answers {
+            found = List.copyOf(found);
+            unanswered = List.copyOf(unanswered);
+        }
+
+        /** Whether the leader of every partition of a topic has responded, so that a sum over the responses is the topic's total. */
+        public boolean cover(TopicRegistration topic) {
+            return topic.partitions().stream()
+                    .allMatch(partition -> partition.hasLeader() && !unanswered.contains(partition.leader()));
+        }
+
+        private Answers without(Stream<Integer> nodes) {
+            return new Answers(
+                    found,
+                    Stream.concat(unanswered.stream(), nodes)
+                            .distinct()
+                            .sorted()
+                            .toList());
+        }
+
+        /** Returns a response with all results in the named field, and the brokers that are missing from them. */
+        public ApiReply reply(String name) {
+            return ApiReply.json(
+                    new JsonObject().put(name, new JsonArray(found)).put("unanswered", unanswered()));
+        }
+    }
+
+    /** Registers a synchronous local handler, which returns an array of objects. */
+    public void registerNow(String name, Function<ApiRequest, JsonArray> own) {
+        register(name, request -> Future.succeededFuture(ApiReply.json(own.apply(request))));
+    }
+
+    /** Registers an asynchronous local handler. */
+    public void register(String name, ApiHandler own) {
+        forwarded.register(name, own);
+    }
+
+    /** Queries every reachable broker. */
+    public Future<Answers> ask(String name, ApiRequest request) {
+        return ask(
+                name,
+                request,
+                cluster.image().reachableBrokers().stream()
+                        .map(BrokerRegistration::nodeId)
+                        .sorted()
+                        .toList());
+    }
+
+    /** Queries every reachable node about itself. Registered nodes that are down count as unanswered. */
+    public Future<Answers> askAll(String name, ApiRequest request) {
+        ClusterImage image = cluster.image();
+        return ask(name, request)
+                .map(answers -> answers.without(image.brokers().values().stream()
+                        .filter(broker -> !broker.reachable())
+                        .map(BrokerRegistration::nodeId)));
+    }
+
+    /**
+     * Queries every reachable node for what is kept in some topics, such as the groups in {@code __consumer_offsets}. No node reports
+     * an offline partition, so the nodes that hold one count as unanswered.
+     */
+    public Future<Answers> askLeaders(String name, ApiRequest request, String... topics) {
+        ClusterImage image = cluster.image();
+        return ask(name, request)
+                .map(answers -> answers.without(Stream.of(topics)
+                        .flatMap(topic -> image.topic(topic).stream())
+                        .flatMap(ScatterGather::holdersOfOffline)));
+    }
+
+    /** Queries only the leaders of a topic. The nodes that hold one of its offline partitions count as unanswered. */
+    public Future<Answers> askLeadersOf(String name, ApiRequest request, TopicRegistration topic) {
+        List<Integer> leaders = topic.partitions().stream()
+                .filter(PartitionRegistration::hasLeader)
+                .map(PartitionRegistration::leader)
+                .distinct()
+                .sorted()
+                .toList();
+        return ask(name, request, leaders).map(answers -> answers.without(holdersOfOffline(topic)));
+    }
+
+    private static Stream<Integer> holdersOfOffline(TopicRegistration topic) {
+        return topic.partitions().stream()
+                .filter(partition -> !partition.hasLeader())
+                .flatMap(partition -> (partition.isr().isEmpty() ? partition.replicas() : partition.isr()).stream());
+    }
+
+    /** Queries the given brokers. */
+    public Future<Answers> ask(String name, ApiRequest request, List<Integer> nodes) {
+        List<JsonObject> found = new ArrayList<>();
+        List<Integer> unanswered = new ArrayList<>();
+        List<Future<ApiReply>> asked = nodes.stream()
+                .map(node -> forwarded.onNode(node, name, request, timeoutMs))
+                .toList();
+        return Future.join(asked).transform(all -> {
+            for (int index = 0; index < nodes.size(); index++) {
+                Future<ApiReply> answer = asked.get(index);
+                if (answer.succeeded() && answer.result().status() == OK) {
+                    answer.result().body().toJsonArray().forEach(element -> found.add((JsonObject) element));
+                } else {
+                    unanswered.add(nodes.get(index));
+                }
+            }
+            return Future.succeededFuture(new Answers(found, unanswered));
+        });
+    }
+}

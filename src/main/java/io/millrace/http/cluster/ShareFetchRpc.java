@@ -1,0 +1,186 @@
+package io.millrace.http.cluster;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.share.Acknowledgement;
+import io.millrace.coordinator.share.Acknowledgement.Verdict;
+import io.millrace.coordinator.share.AcquiredRun;
+import io.millrace.http.cluster.RoutedShares.Visited;
+import io.millrace.http.cluster.RoutedShares.VisitedPartition;
+import io.millrace.peer.PeerCodec;
+import io.millrace.peer.PeerRequest;
+import io.millrace.share.SessionlessShareRequest;
+import io.millrace.share.ShareFetchParams;
+import io.millrace.share.SharePartitionId;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request of an HTTP share consumer to a remote partition leader. Immutable.
+ *
+ * @param leaves whether the request only reports that the consumer has left
+ */
+record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boolean leaves) {
+    static final PeerRequest<ShareFetchRpc, Visited> KIND =
+            new PeerRequest<>("http-share", 1, new QuestionCodec(), new AnswerCodec());
+
+    private static final PeerCodec<SharePartitionId> PLACE = new PlaceCodec();
+    private static final PeerCodec<Acknowledgement> ACKNOWLEDGEMENT = new AcknowledgementCodec();
+    private static final PeerCodec<AcquiredRun> RUN = new RunCodec();
+    private static final PeerCodec<VisitedPartition> PARTITION = new PartitionCodec();
+
+    private static final class QuestionCodec implements PeerCodec<ShareFetchRpc> {
+        @Override
+        public void write(DataOutput out, ShareFetchRpc call) throws IOException {
+            SessionlessShareRequest visit = call.visit();
+            PeerFields.writeText(out, visit.groupId());
+            PeerFields.writeText(out, visit.memberId());
+            PeerFields.writeText(out, visit.client());
+            PeerFields.writeList(out, visit.places(), PLACE);
+            out.writeInt(visit.acknowledgements().size());
+            for (Map.Entry<SharePartitionId, List<Acknowledgement>> said :
+                    visit.acknowledgements().entrySet()) {
+                PLACE.write(out, said.getKey());
+                PeerFields.writeList(out, said.getValue(), ACKNOWLEDGEMENT);
+            }
+            ShareFetchParams wishes = call.wishes();
+            out.writeInt(wishes.maxWaitMs());
+            out.writeInt(wishes.maxBytes());
+            out.writeInt(wishes.maxRecords());
+            out.writeBoolean(call.leaves());
+        }
+
+        @Override
+        public ShareFetchRpc read(DataInput in) throws IOException {
+            String groupId = PeerFields.readText(in);
+            String memberId = PeerFields.readText(in);
+            String client = PeerFields.readText(in);
+            List<SharePartitionId> places = PeerFields.readList(in, PLACE);
+            Map<SharePartitionId, List<Acknowledgement>> said = new HashMap<>();
+            for (int count = in.readInt(); count > 0; count--) {
+                said.put(PLACE.read(in), PeerFields.readList(in, ACKNOWLEDGEMENT));
+            }
+            ShareFetchParams wishes = RoutedShares.wishes(in.readInt(), in.readInt(), in.readInt());
+            return new ShareFetchRpc(
+                    new SessionlessShareRequest(groupId, memberId, client, places, said), wishes, in.readBoolean());
+        }
+    }
+
+    private static final class PlaceCodec implements PeerCodec<SharePartitionId> {
+        @Override
+        public void write(DataOutput out, SharePartitionId place) throws IOException {
+            PeerFields.writeTopicId(out, place.topicId());
+            out.writeInt(place.partition());
+        }
+
+        @Override
+        public SharePartitionId read(DataInput in) throws IOException {
+            return new SharePartitionId(PeerFields.readTopicId(in), in.readInt());
+        }
+    }
+
+    private static final class AcknowledgementCodec implements PeerCodec<Acknowledgement> {
+        @Override
+        public void write(DataOutput out, Acknowledgement said) throws IOException {
+            out.writeLong(said.first());
+            out.writeLong(said.last());
+            PeerFields.writeText(out, said.verdict().name());
+            out.writeLong(said.restMs());
+            PeerFields.writeText(out, said.error());
+        }
+
+        @Override
+        public Acknowledgement read(DataInput in) throws IOException {
+            return new Acknowledgement(
+                    in.readLong(),
+                    in.readLong(),
+                    Verdict.valueOf(PeerFields.readText(in)),
+                    in.readLong(),
+                    PeerFields.readText(in));
+        }
+    }
+
+    private static final class RunCodec implements PeerCodec<AcquiredRun> {
+        @Override
+        public void write(DataOutput out, AcquiredRun run) throws IOException {
+            out.writeLong(run.first());
+            out.writeLong(run.last());
+            out.writeInt(run.deliveries());
+        }
+
+        @Override
+        public AcquiredRun read(DataInput in) throws IOException {
+            return new AcquiredRun(in.readLong(), in.readLong(), in.readInt());
+        }
+    }
+
+    private static final class PartitionCodec implements PeerCodec<VisitedPartition> {
+        @Override
+        public void write(DataOutput out, VisitedPartition partition) throws IOException {
+            PLACE.write(out, partition.place());
+            PeerFields.writeBytes(out, partition.batches());
+            PeerFields.writeList(out, partition.acquired(), RUN);
+        }
+
+        @Override
+        public VisitedPartition read(DataInput in) throws IOException {
+            return new VisitedPartition(
+                    PLACE.read(in), ByteBuffer.wrap(PeerFields.readBytes(in)), PeerFields.readList(in, RUN));
+        }
+    }
+
+    private static final class AnswerCodec implements PeerCodec<Visited> {
+        private static final PeerCodec<Outcome<Boolean>> OUTCOME = PeerFields.outcomeOf(new KeptCodec());
+
+        @Override
+        public void write(DataOutput out, Visited answer) throws IOException {
+            out.writeInt(answer.lockMs());
+            out.writeInt(answer.acknowledged().size());
+            for (Map.Entry<SharePartitionId, Optional<OperationError>> each :
+                    answer.acknowledged().entrySet()) {
+                PLACE.write(out, each.getKey());
+                OUTCOME.write(
+                        out,
+                        each.getValue()
+                                .<Outcome<Boolean>>map(Outcome.Refused::new)
+                                .orElse(Outcome.done(true)));
+            }
+            PeerFields.writeList(out, answer.partitions(), PARTITION);
+        }
+
+        @Override
+        public Visited read(DataInput in) throws IOException {
+            int lockMs = in.readInt();
+            Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
+            for (int count = in.readInt(); count > 0; count--) {
+                SharePartitionId place = PLACE.read(in);
+                acknowledged.put(
+                        place,
+                        OUTCOME.read(in) instanceof Outcome.Refused<Boolean> refused
+                                ? Optional.of(refused.refusal())
+                                : Optional.empty());
+            }
+            return new Visited(lockMs, acknowledged, new ArrayList<>(PeerFields.readList(in, PARTITION)));
+        }
+    }
+
+    private static final class KeptCodec implements PeerCodec<Boolean> {
+        @Override
+        public void write(DataOutput out, Boolean kept) throws IOException {
+            out.writeBoolean(kept);
+        }
+
+        @Override
+        public Boolean read(DataInput in) throws IOException {
+            return in.readBoolean();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.millrace.http.consumers;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.PollDeadline;
+import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.http.decoding.SchemaNotLoadedException;
+import io.millrace.http.records.FetchedRecordExtractor;
+import io.millrace.http.records.RecordArray;
+import io.millrace.service.data.FetchCommand;
+import io.millrace.service.data.FetchCommand.PartitionRead;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Fetches a consumer's partitions from its positions, and advances them past the delivered records. Owned by the hub's
+ * context.
+ */
+final class ConsumerFetcher {
+    private static final int FETCH_BYTES_PER_PARTITION = 1 << 20;
+
+    private final ConsumerSettings settings;
+    private final Positions positions;
+    private final RoutedReads reads;
+    private final HttpMemory memory;
+    private final RecordFormatConverter reading;
+    /** How far the last read advanced each position. */
+    private List<Move> moves = List.of();
+
+    private boolean refused;
+
+    private record Move(TopicIdPartition place, long from, long to) {}
+
+    ConsumerFetcher(
+            ConsumerSettings settings,
+            Positions positions,
+            RoutedReads reads,
+            RecordFormatConverter reading,
+            HttpMemory memory) {
+        this.reading = reading;
+        this.memory = memory;
+        this.settings = settings;
+        this.positions = positions;
+        this.reads = reads;
+    }
+
+    /** Returns whether the last read failed for any partition. */
+    boolean refused() {
+        return refused;
+    }
+
+    /** Returns an action that rewinds the positions to before the last read, except those that have changed since. */
+    Runnable undo() {
+        List<Move> done = moves;
+        return () -> done.stream()
+                .filter(move -> positions.isAt(move.place(), move.to()))
+                .forEach(move -> positions.move(move.place(), move.from()));
+    }
+
+    /** Reads some of the partitions once, waiting at most the clock's fetch wait. */
+    Future<RecordArray> read(Set<TopicIdPartition> readable, int maxBytes, PollDeadline clock) {
+        RecordArray records = new RecordArray(settings.format(), maxBytes);
+        moves = new ArrayList<>();
+        Map<TopicIdPartition, Long> asked = positions.copy();
+        asked.keySet().retainAll(readable);
+        refused = asked.isEmpty() && !positions.isEmpty();
+        if (asked.isEmpty()) {
+            return Future.succeededFuture(records);
+        }
+        List<TopicIdPartition> places = List.copyOf(asked.keySet());
+        List<PartitionRead> wanted = asked.entrySet().stream()
+                .map(entry -> partitionRead(entry.getKey(), entry.getValue(), maxBytes))
+                .toList();
+        FetchCommand command =
+                new FetchCommand(settings.isolation(), settings.minBytes(), maxBytes, (int) clock.turnMs(), wanted);
+        return reading.withSchemas(() -> reads.read(command, memory, outcomes -> {
+            List<RuntimeException> unreadable = new ArrayList<>();
+            for (int index = 0; index < places.size(); index++) {
+                try {
+                    take(places.get(index), wanted.get(index).offset(), outcomes.get(index), records);
+                } catch (RequestRejectedException | SchemaNotLoadedException toTell) {
+                    unreadable.add(toTell);
+                }
+            }
+            if (records.count() == 0 && !unreadable.isEmpty()) {
+                throw unreadable.get(0);
+            }
+            return records;
+        }));
+    }
+
+    private static PartitionRead partitionRead(TopicIdPartition place, long offset, int maxBytes) {
+        return new PartitionRead(
+                place.topicId(),
+                place.topic(),
+                place.partition(),
+                offset,
+                Math.min(maxBytes, FETCH_BYTES_PER_PARTITION),
+                -1,
+                -1);
+    }
+
+    /** Accepts fetched records unless the partition was revoked or its position changed in the meantime. */
+    private void take(TopicIdPartition place, long offset, Outcome<InMemoryFetchResult> outcome, RecordArray records) {
+        if (!positions.isAt(place, offset)) {
+            return;
+        }
+        if (outcome instanceof Outcome.Done<InMemoryFetchResult> done) {
+            FetchedRecordExtractor unpacking =
+                    new FetchedRecordExtractor(place.topic(), place.partition(), offset, done.value());
+            try {
+                unpacking.forEach(record -> records.add(reading.read(record)));
+            } finally { // A record that cannot be delivered blocks only its own partition.
+                if (unpacking.nextOffset() != offset) {
+                    positions.move(place, unpacking.nextOffset());
+                    moves.add(new Move(place, offset, unpacking.nextOffset()));
+                }
+            }
+        } else {
+            refused = true;
+            OperationError operationError = ((Outcome.Refused<InMemoryFetchResult>) outcome).refusal();
+            Problem problem = Problems.of(operationError);
+            if (problem.code() == ProblemCode.OFFSET_OUT_OF_RANGE) {
+                positions.forget(place);
+            } else if (operationError.reason() == OperationError.Reason.RECORDS_UNREADABLE) {
+                throw new RequestRejectedException(problem); // The consumer would otherwise wait forever.
+            }
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.millrace.http.consumers;
+
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.shares.ShareHub;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/**
+ * Snapshots of all HTTP consumers in the cluster, replicated to every broker: member identity, config and subscription.
+ * When a group's coordinator moves or fails, the new coordinator recreates the consumers from them, and they resume at
+ * the committed offsets. A starting broker loads the snapshots from the others.
+ *
+ * <p>Owned by the hub's context. Bounded by count and by {@code heap.http.max.bytes}; the least recently written
+ * snapshots are evicted first.
+ */
+final class ConsumerSnapshots implements ShareHub.Notes {
+    private static final String HANDLER = "consumer-note";
+    private static final String SEARCH = "consumer-note-search";
+    private static final String ALL = "consumer-notes";
+    /** The number of chunks in which a starting broker loads the snapshots, which keeps each response small. */
+    static final int PARTS = 8;
+
+    /** The field with a snapshot's version. The higher version wins. */
+    private static final String TURN = "turn";
+
+    private static final int MAX_SKIPPED_NOTES = 64;
+    private static final int CONSUMER_BYTES = 6 << 10;
+    private static final int HEAP_PER_JSON_BYTE = 12;
+
+    private final ScatterGather nodes;
+    /** Distinguishes this broker's snapshots from those of others. */
+    private final String writer;
+
+    private final int maxNotes;
+    private final HeapAccount heap;
+    private final BiPredicate<String, String> isLive;
+    private final Map<String, Kept> notes = new LinkedHashMap<>();
+
+    /** A snapshot and the heap charged for it and its consumer. */
+    private record Kept(JsonObject note, long heapBytes) {}
+
+    /**
+     * @param isLive whether this broker hosts the consumer with a given group and name; its snapshot is never evicted
+     */
+    ConsumerSnapshots(
+            ScatterGather nodes, String writer, int maxNotes, HeapAccount heap, BiPredicate<String, String> isLive) {
+        this.writer = writer;
+        this.nodes = nodes;
+        this.maxNotes = maxNotes;
+        this.heap = heap;
+        this.isLive = isLive;
+    }
+
+    /** The estimated heap of a consumer whose settings and subscription take this many bytes as JSON. */
+    static long heapBytes(int jsonBytes) {
+        return CONSUMER_BYTES + (long) HEAP_PER_JSON_BYTE * jsonBytes;
+    }
+
+    /**
+     * Evicts the oldest notes of consumers that do not run here until the bytes fit. Returns whether they do. The notes of running consumers move to the
+     * end, so that the next call does not scan them again.
+     */
+    boolean makeSpace(long bytes) {
+        int skipsLeft = Math.min(notes.size(), MAX_SKIPPED_NOTES);
+        while ((notes.size() > maxNotes || !heap.admits(bytes)) && !notes.isEmpty() && skipsLeft > 0) {
+            String key = notes.keySet().iterator().next();
+            Kept oldest = Objects.requireNonNull(notes.remove(key));
+            if (isLive.test(oldest.note().getString("group"), oldest.note().getString("name"))) {
+                notes.put(key, oldest);
+                skipsLeft--;
+            } else {
+                heap.add(-oldest.heapBytes());
+            }
+        }
+        return heap.admits(bytes);
+    }
+
+    /** Starts accepting snapshots from other brokers. */
+    void serve(ConsumerHub hub) {
+        nodes.register(HANDLER, hub.onHub(request -> {
+            JsonObject note = request.body().toJsonObject();
+            if (!writer.equals(note.getString("writer"))) {
+                take(note);
+                hub.elsewhere(note.getString("group"), note.getString("name"));
+            }
+            return Future.succeededFuture(ApiReply.json(new JsonArray()));
+        }));
+        nodes.register(
+                ALL,
+                hub.onHub(request -> Future.succeededFuture(
+                        ApiReply.json(part(request.body().toJsonObject().getInteger("part"))))));
+        nodes.register(SEARCH, hub.onHub(request -> {
+            JsonArray found = new JsonArray();
+            JsonObject wanted = request.body().toJsonObject();
+            find(wanted.getString("group"), wanted.getString("name")).ifPresent(found::add);
+            return Future.succeededFuture(ApiReply.json(found));
+        }));
+    }
+
+    /** Requests one chunk of snapshots from every broker. */
+    Future<ScatterGather.Answers> ask(int part) {
+        return nodes.ask(ALL, request(new JsonObject().put("part", part)));
+    }
+
+    private JsonArray part(int part) {
+        JsonArray found = new JsonArray();
+        notes.forEach((key, kept) -> {
+            if (Math.floorMod(key.hashCode(), PARTS) == part) {
+                found.add(kept.note());
+            }
+        });
+        return found;
+    }
+
+    /** Queries every broker for the snapshot of a consumer that is unknown here. */
+    Future<Optional<JsonObject>> search(String groupId, String name) {
+        JsonObject wanted = new JsonObject().put("group", groupId).put("name", name);
+        return nodes.ask(SEARCH, request(wanted))
+                .map(answers -> answers.found().stream().max(Comparator.comparingInt(ConsumerSnapshots::turn)));
+    }
+
+    /** Stores another broker's snapshot unless the local one is newer. */
+    void learn(JsonObject note) {
+        int known = find(note.getString("group"), note.getString("name"))
+                .map(ConsumerSnapshots::turn)
+                .orElse(-1);
+        if (turn(note) > known) {
+            take(note);
+        }
+    }
+
+    /** Older brokers do not version their snapshots. */
+    private static int turn(JsonObject note) {
+        return note.getInteger(TURN, 0);
+    }
+
+    private static ApiRequest request(JsonObject body) {
+        return new ApiRequest(HttpMethod.POST, "/consumers", Map.of(), Map.of(), Map.of(), body.toBuffer());
+    }
+
+    private static String key(String groupId, String name) {
+        return new JsonArray().add(groupId).add(name).encode();
+    }
+
+    private void take(JsonObject note) {
+        String key = key(note.getString("group"), note.getString("name"));
+        Kept earlier = notes.remove(key); // Removed first, so that it is reinserted as the newest entry.
+        if (earlier != null) {
+            heap.add(-earlier.heapBytes());
+        }
+        if (note.getBoolean("closed", false)) {
+            return;
+        }
+        long bytes = heapBytes(note.encode().length());
+        if (makeSpace(bytes) || writer.equals(note.getString("writer"))) {
+            notes.put(key, new Kept(note, bytes));
+            heap.add(bytes);
+        }
+    }
+
+    /** Broadcasts a consumer's snapshot without waiting. If it is lost, the client has to create a new consumer. */
+    @Override
+    public void write(JsonObject note) {
+        tell(note);
+    }
+
+    /** Removes a consumer's snapshot from every broker. */
+    @Override
+    public void forget(String groupId, String name) {
+        tell(new JsonObject().put("group", groupId).put("name", name).put("closed", true));
+    }
+
+    private void tell(JsonObject note) {
+        int before = find(note.getString("group"), note.getString("name"))
+                .map(ConsumerSnapshots::turn)
+                .orElse(0);
+        note.put("writer", writer).put(TURN, before + 1);
+        take(note);
+        nodes.ask(HANDLER, request(note));
+    }
+
+    @Override
+    public Optional<JsonObject> find(String groupId, String name) {
+        return Optional.ofNullable(notes.get(key(groupId, name))).map(Kept::note);
+    }
+}

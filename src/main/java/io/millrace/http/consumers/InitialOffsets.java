@@ -1,0 +1,192 @@
+package io.millrace.http.consumers;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.command.OffsetFetch.FetchedPosition;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.consumers.ConsumerSettings.OffsetReset;
+import io.millrace.service.data.OffsetService.OffsetQuery;
+import io.millrace.service.data.PartitionRef;
+import io.millrace.service.group.GroupService;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Determines a consumer's initial position in each partition, from the committed offset or the reset policy. Owned by
+ * the hub's context.
+ *
+ * <p>The {@code latest} policy means the end offset at the time of assignment, so records produced before the first
+ * poll are consumed.
+ */
+final class InitialOffsets {
+    private final String groupId;
+    private final ConsumerSettings settings;
+    private final GroupService groups;
+    private final RoutedOffsets offsets;
+    /**
+     * For the {@code latest} policy: the end offsets of partitions that had no committed offset when they were
+     * assigned.
+     */
+    private final Map<TopicIdPartition, Long> ends = new HashMap<>();
+    /**
+     * Partitions whose position is out of range. The reset policy applies to them regardless of the committed offset.
+     */
+    private final Set<TopicIdPartition> astray = new HashSet<>();
+
+    private Future<Void> looking = Future.succeededFuture();
+
+    InitialOffsets(String groupId, ConsumerSettings settings, GroupService groups, RoutedOffsets offsets) {
+        this.groupId = groupId;
+        this.settings = settings;
+        this.groups = groups;
+        this.offsets = offsets;
+    }
+
+    /** Looks up the end offsets of newly assigned partitions. Returns true if it found any new ones. */
+    Future<Boolean> lookAtEnds(Collection<TopicIdPartition> got) {
+        List<TopicIdPartition> unknown =
+                got.stream().filter(place -> !ends.containsKey(place)).toList();
+        if (settings.reset() != OffsetReset.LATEST || unknown.isEmpty()) {
+            return Future.succeededFuture(false);
+        }
+        int before = ends.size();
+        Future<Void> looked = looking.transform(earlier -> fetch(unknown)).compose(committed -> {
+            List<Future<?>> found = new ArrayList<>();
+            for (int index = 0; index < unknown.size(); index++) {
+                TopicIdPartition place = unknown.get(index);
+                FetchedPosition position = committed.get(index);
+                if (position.offset() < 0 && position.refusal().isEmpty()) {
+                    found.add(find(place, false).onSuccess(end -> ends.put(place, end)));
+                }
+            }
+            return Future.join(found).mapEmpty();
+        });
+        looking = looked;
+        return looked.map(done -> ends.size() > before);
+    }
+
+    /** Completes when all lookups have finished, successfully or not. */
+    Future<Void> settled() {
+        return looking.otherwiseEmpty();
+    }
+
+    /** Returns the end offsets found for partitions without a committed offset. */
+    Map<TopicIdPartition, Long> ends() {
+        return Map.copyOf(ends);
+    }
+
+    /** Returns the initial offset of each partition, omitting those with a pending transactional offset commit. */
+    Future<Map<TopicIdPartition, Long>> find(List<TopicIdPartition> places) {
+        return looking.transform(looked -> fetch(places)).compose(committed -> {
+            Map<TopicIdPartition, Long> found = new HashMap<>();
+            List<Future<?>> asked = new ArrayList<>();
+            for (int index = 0; index < places.size(); index++) {
+                TopicIdPartition place = places.get(index);
+                FetchedPosition position = committed.get(index);
+                if (position.refusal().isEmpty()) {
+                    asked.add(begin(place, position.offset()).onSuccess(offset -> found.put(place, offset)));
+                } else if (position.refusal().get().reason() != OperationError.Reason.UNSTABLE_OFFSET_COMMIT) {
+                    throw new RequestRejectedException(
+                            Problems.of(position.refusal().get()));
+                }
+            }
+            return Future.join(asked).map(found);
+        });
+    }
+
+    private Future<List<FetchedPosition>> fetch(List<TopicIdPartition> places) {
+        List<TopicPartition> wanted = places.stream()
+                .map(place -> new TopicPartition(place.topic(), place.partition()))
+                .toList();
+        return groups.submit(groupId, new OffsetFetch(groupId, Optional.empty(), -1, true, Optional.of(wanted)))
+                .map(outcome -> Problems.valueOf(outcome).positions());
+    }
+
+    private Future<Long> begin(TopicIdPartition place, long committed) {
+        if (committed >= 0 && !astray.contains(place)) {
+            return Future.succeededFuture(committed);
+        }
+        if (settings.reset() == OffsetReset.NONE) {
+            throw new RequestRejectedException(
+                    ProblemCode.BROKER_ERROR,
+                    "Undefined offset with no reset policy for partition " + place.topic() + "-" + place.partition()
+                            + ": "
+                            + (committed < 0
+                                    ? "the group has no committed offset"
+                                    : "the committed offset is out of range")
+                            + ". Seek to an offset, or create a consumer with auto.offset.reset set to earliest or latest.");
+        }
+        Long end = ends.get(place);
+        return end != null ? Future.succeededFuture(end) : find(place, settings.reset() == OffsetReset.EARLIEST);
+    }
+
+    /** Returns a partition's earliest or latest offset. */
+    Future<Long> find(TopicIdPartition place, boolean beginning) {
+        OffsetQuery query = beginning ? new OffsetQuery.Earliest() : new OffsetQuery.Latest(settings.isolation());
+        return offsets.find(new PartitionRef(place.topicId(), place.topic(), place.partition(), -1), query)
+                .map((Outcome<Long> outcome) -> Problems.valueOf(outcome));
+    }
+
+    /** Records that the position in this partition is out of range. */
+    void lost(TopicIdPartition place) {
+        ends.remove(place);
+        astray.add(place);
+    }
+
+    /** Records that the consumer has a position in this partition. */
+    void begun(TopicIdPartition place) {
+        astray.remove(place);
+    }
+
+    /** Records committed offsets, which take precedence over the stored end offsets. */
+    void committed(List<OffsetCommit.Position> positions) {
+        positions.forEach(position -> ends.remove(new TopicIdPartition(
+                position.topicId(),
+                position.partition().topic(),
+                position.partition().partition())));
+    }
+
+    /** Drops the partitions that are no longer assigned. */
+    void retain(Set<TopicIdPartition> assigned) {
+        ends.keySet().retainAll(assigned);
+        astray.retainAll(assigned);
+    }
+
+    /** Returns the state that another broker needs to start at the same offsets. */
+    JsonArray note() {
+        JsonArray note = new JsonArray();
+        ends.forEach((place, end) -> note.add(new JsonObject()
+                .put("id", place.topicId().toString())
+                .put("topic", place.topic())
+                .put("partition", place.partition())
+                .put("end", end)));
+        return note;
+    }
+
+    /** Restores the state from a snapshot. */
+    void resume(JsonArray note) {
+        note.forEach(each -> {
+            JsonObject place = (JsonObject) each;
+            TopicId.parse(place.getString("id"))
+                    .ifPresent(id -> ends.put(
+                            new TopicIdPartition(id, place.getString("topic"), place.getInteger("partition")),
+                            place.getLong("end")));
+        });
+    }
+}

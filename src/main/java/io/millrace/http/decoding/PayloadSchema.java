@@ -1,0 +1,42 @@
+package io.millrace.http.decoding;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.millrace.schema.ParsedSchema;
+import io.millrace.schema.SchemaTag;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Describes the writer schema of a key or value. Immutable.
+ *
+ * @param schema empty if no schema has this ID
+ * @param problem the reason why the payload was not decoded, if it was not
+ */
+public record PayloadSchema(SchemaTag tag, Optional<ParsedSchema> schema, Optional<String> problem) {
+    /** Returns the fields to report, by name. */
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        if (tag instanceof SchemaTag.Id named) {
+            fields.put("id", named.id());
+        } else if (tag instanceof SchemaTag.Guid named) {
+            fields.put("guid", named.guid().toString());
+        }
+        schema.ifPresent(known -> {
+            fields.put("type", known.type().name());
+            known.name().ifPresent(name -> fields.put("name", name));
+        });
+        problem.ifPresent(sentence -> fields.put("problem", sentence));
+        return fields;
+    }
+
+    /** Writes the fields as one JSON object. */
+    public void write(JsonGenerator json) throws IOException {
+        json.writeStartObject();
+        for (Map.Entry<String, Object> field : fields().entrySet()) {
+            json.writeObjectField(field.getKey(), field.getValue());
+        }
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,149 @@
+package io.millrace.http.decoding;
+
+import io.millrace.common.Outcome;
+import io.millrace.common.Outcome.Refused;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.decoding.SchemaFields.Choice;
+import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.IncomingRecord;
+import io.millrace.schema.JsonForm;
+import io.millrace.schema.ParsedSchema;
+import io.millrace.schema.SchemaType;
+import io.millrace.schema.WireFormat;
+import io.millrace.service.schema.SchemaLookup;
+import io.millrace.service.schema.SchemaLookup.Latest;
+import io.vertx.core.Future;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.Json;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serializes the JSON that clients send for topics with schemas. If the request names no schema, the latest version of
+ * {@code TOPIC-key} or {@code TOPIC-value} is used. An inline schema is first registered under that subject. Keys
+ * without a schema are plain text, as with most producers. Thread-safe because it has no mutable state.
+ */
+public final class RecordEncoder {
+    private final SchemaLookup schemas;
+    private final SchemaRegistrar registrar;
+    private final WorkerExecutor workers;
+
+    /** Registers a schema and returns its ID, or fails with the registry's error. */
+    @FunctionalInterface
+    public interface SchemaRegistrar {
+        Future<Integer> register(String subject, SchemaType type, String text);
+    }
+
+    public RecordEncoder(SchemaLookup schemas, SchemaRegistrar registrar, WorkerExecutor workers) {
+        this.schemas = schemas;
+        this.registrar = registrar;
+        this.workers = workers;
+    }
+
+    /** Returns a copy that is restricted to the schemas visible to a caller. */
+    public RecordEncoder with(UnaryOperator<SchemaLookup> seen) {
+        return new RecordEncoder(seen.apply(schemas), registrar, workers);
+    }
+
+    private record Chosen(int id, ParsedSchema schema) {}
+
+    /** Serializes records for a topic. Records in formats without schemas are returned unchanged. */
+    public Future<EncodedRecords> encode(
+            String topic, EmbeddedFormat format, SchemaFields fields, List<IncomingRecord> records) {
+        if (!format.hasSchema()) {
+            return Future.succeededFuture(new EncodedRecords(records, Optional.empty(), Optional.empty()));
+        }
+        boolean hasKeys = records.stream().anyMatch(record -> record.key() != null);
+        boolean hasValues = records.stream().anyMatch(record -> record.value() != null);
+        Future<Optional<Chosen>> key = choose(hasKeys, topic + "-key", format, fields.key());
+        Future<Optional<Chosen>> value = choose(hasValues, topic + "-value", format, fields.value());
+        return Future.all(key, value)
+                .compose(chosen -> workers.executeBlocking(() -> encode(records, key.result(), value.result()), false));
+    }
+
+    private Future<Optional<Chosen>> choose(boolean isWanted, String subject, EmbeddedFormat format, Choice choice) {
+        if (!isWanted) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        if (choice.id().isPresent()) {
+            return byId(choice.id().get()).map(Optional::of);
+        }
+        if (choice.text().isPresent()) {
+            return registrar
+                    .register(subject, type(format), choice.text().get())
+                    .compose(this::byId)
+                    .map(Optional::of);
+        }
+        return schemas.latest(subject).map(latest -> {
+            if (latest.isEmpty() && subject.endsWith("-value")) {
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_RECORD,
+                        "Subject " + subject
+                                + " has no schema to encode the records with. Register a schema, or send one in value_schema.");
+            }
+            return latest.map(RecordEncoder::chosen);
+        });
+    }
+
+    private static Chosen chosen(Latest latest) {
+        return new Chosen(latest.id(), latest.schema());
+    }
+
+    private Future<Chosen> byId(int id) {
+        return schemas.find(id)
+                .map(found -> new Chosen(
+                        id,
+                        found.orElseThrow(() -> new RequestRejectedException(
+                                ProblemCode.BAD_RECORD,
+                                "The schema with ID " + id + " was not found in the registry."))));
+    }
+
+    private static SchemaType type(EmbeddedFormat format) {
+        return switch (format) {
+            case PROTOBUF -> SchemaType.PROTOBUF;
+            case JSONSCHEMA -> SchemaType.JSON;
+            default -> SchemaType.AVRO;
+        };
+    }
+
+    private static EncodedRecords encode(List<IncomingRecord> records, Optional<Chosen> key, Optional<Chosen> value) {
+        List<IncomingRecord> encoded = new ArrayList<>(records.size());
+        for (IncomingRecord record : records) {
+            int index = encoded.size();
+            encoded.add(new IncomingRecord(
+                    record.partition(),
+                    record.timestampMs(),
+                    encode(record.key(), key, index, "key"),
+                    encode(record.value(), value, index, "value"),
+                    record.headers()));
+        }
+        return new EncodedRecords(encoded, key.map(Chosen::id), value.map(Chosen::id));
+    }
+
+    private static @Nullable ByteBuffer encode(
+            @Nullable ByteBuffer json, Optional<Chosen> chosen, int index, String what) {
+        if (json == null) {
+            return null;
+        }
+        String text = StandardCharsets.UTF_8.decode(json.duplicate()).toString();
+        if (chosen.isEmpty()) {
+            return Json.decodeValue(text) instanceof String plain
+                    ? ByteBuffer.wrap(plain.getBytes(StandardCharsets.UTF_8))
+                    : json;
+        }
+        Outcome<byte[]> encoded = chosen.get().schema().encode(text, JsonForm.TYPED);
+        if (encoded instanceof Refused<byte[]> refused) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_RECORD,
+                    "In records[" + index + "], " + what + ": "
+                            + refused.refusal().message());
+        }
+        return ByteBuffer.wrap(WireFormat.withId(chosen.get().id(), ((Outcome.Done<byte[]>) encoded).value()));
+    }
+}

@@ -1,0 +1,100 @@
+package io.millrace.http.server;
+
+import io.millrace.common.text.UnreadableTextException;
+import io.millrace.common.text.Utf8Transcoder;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.BodyCharset;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.ErrorFormat;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.access.CallerHeaders;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.nio.charset.Charset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Converts a Vert.x request into the request that a route handles. Stateless. */
+final class ApiRequestParser {
+    private static final int LONGEST_MARK_BYTES = 4;
+    private static final List<String> HEADERS = List.of(
+            "content-type",
+            "accept",
+            "host",
+            "forwarded",
+            "x-forwarded-host",
+            "x-forwarded-proto",
+            "x-forwarded-path",
+            "x-forwarded-prefix",
+            "x-request-id");
+
+    private ApiRequestParser() {}
+
+    static ApiRequest read(
+            RoutingContext context, ErrorFormat errorFormat, Buffer body, CallerPermissions callerPermissions) {
+        HttpServerRequest request = context.request();
+        Buffer text = inUtf8(request, body);
+        Map<String, String> headers = new HashMap<>();
+        for (String name : HEADERS) {
+            String value = request.getHeader(name);
+            if (value != null) {
+                headers.put(name, value);
+            }
+        }
+        headers.put("scheme", request.isSSL() ? "https" : "http");
+        headers.put("dialect", errorFormat.name());
+        CallerHeaders.write(HttpAdmission.caller(context), headers);
+        return new ApiRequest(
+                request.method(),
+                request.uri(),
+                context.pathParams(),
+                query(context.queryParams()),
+                headers,
+                text,
+                callerPermissions);
+    }
+
+    /** Every body is JSON, but editors and tools save it in various encodings. */
+    private static Buffer inUtf8(HttpServerRequest request, Buffer body) {
+        Optional<Charset> declared = BodyCharset.of(request.getHeader("Content-Type"));
+        if (Utf8Transcoder.isPlain(body.getBytes(0, Math.min(body.length(), LONGEST_MARK_BYTES)), declared)) {
+            return body;
+        }
+        try {
+            Utf8Transcoder text = Utf8Transcoder.ofText(declared);
+            return Buffer.buffer(text.next(body.getBytes())).appendBytes(text.end());
+        } catch (UnreadableTextException unreadable) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_REQUEST, "Failed to read the request body: " + unreadable.getMessage() + ".");
+        }
+    }
+
+    /** Rejects a query with unknown or repeated parameters. */
+    static void checkQuery(MultiMap given, Set<String> known) {
+        for (String name : given.names()) {
+            if (!known.contains(name)) {
+                String names = known.isEmpty() ? "none" : String.join(", ", new TreeSet<>(known));
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER,
+                        "Unknown query parameter '" + name + "'. Valid parameters: " + names + ".");
+            }
+            if (given.getAll(name).size() > 1) {
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER, "The parameter '" + name + "' is specified more than once.");
+            }
+        }
+    }
+
+    static Map<String, String> query(MultiMap given) {
+        Map<String, String> query = new HashMap<>();
+        given.forEach(parameter -> query.put(parameter.getKey(), parameter.getValue()));
+        return query;
+    }
+}

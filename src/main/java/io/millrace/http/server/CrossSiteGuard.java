@@ -1,0 +1,85 @@
+package io.millrace.http.server;
+
+import io.millrace.http.MediaTypes;
+import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.Optional;
+
+/**
+ * Prevents other sites from using the broker through a user's browser. It sets security headers and rejects cross-site
+ * requests that modify state. Immutable.
+ */
+final class CrossSiteGuard {
+    private static final String CONTENT_POLICY =
+            "default-src 'self'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+                    + "connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+
+    private CrossSiteGuard() {}
+
+    /** Sets the headers that forbid external resources, framing and MIME sniffing. */
+    static void protect(HttpServerResponse response) {
+        response.putHeader("Content-Security-Policy", CONTENT_POLICY)
+                .putHeader("X-Content-Type-Options", "nosniff")
+                .putHeader("X-Frame-Options", "DENY")
+                .putHeader("Referrer-Policy", "no-referrer")
+                .putHeader("Cross-Origin-Resource-Policy", "same-origin");
+    }
+
+    /** Returns why a modifying request is rejected, or empty if it is allowed. */
+    static Optional<Problem> complaint(HttpServerRequest request) {
+        Optional<Problem> foreign = originComplaint(request);
+        return foreign.isPresent() ? foreign : mediaTypeComplaint(request);
+    }
+
+    /**
+     * Returns why a WebSocket upgrade is rejected. Browsers let any page open a WebSocket to any site and read from it.
+     */
+    static Optional<Problem> complaintOfWebSocket(HttpServerRequest request) {
+        return "websocket".equalsIgnoreCase(request.getHeader("Upgrade")) ? originComplaint(request) : Optional.empty();
+    }
+
+    /** Returns why a cross-origin request of any kind is rejected. */
+    static Optional<Problem> originComplaint(HttpServerRequest request) {
+        String fetchSite = request.getHeader("Sec-Fetch-Site");
+        boolean foreign = "cross-site".equals(fetchSite) || "same-site".equals(fetchSite);
+        String origin = request.getHeader("Origin");
+        if (origin != null && !foreign) {
+            String host = request.getHeader("Host");
+            foreign = !origin.equals("http://" + host) && !origin.equals("https://" + host);
+        }
+        if (foreign) {
+            return Optional.of(new Problem(
+                    ProblemCode.CROSS_SITE,
+                    "Rejected a cross-site request from " + (origin == null ? "another site" : origin)
+                            + ". Only pages served by this broker can make changes."));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * A cross-origin POST needs no CORS preflight if it has no media type or one of three, none of which is JSON. Other
+     * methods are always preflighted, so their bodies may omit the media type.
+     */
+    private static Optional<Problem> mediaTypeComplaint(HttpServerRequest request) {
+        String header = request.getHeader("Content-Type");
+        boolean unneeded =
+                header == null && (isEmpty(request) || !request.method().equals(HttpMethod.POST));
+        if (unneeded || (header != null && MediaTypes.isJson(MediaTypes.essence(header)))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Problem(
+                ProblemCode.UNSUPPORTED_MEDIA_TYPE,
+                (header == null
+                                ? "The request has no Content-Type header"
+                                : "Content-Type '" + header + "' is not supported")
+                        + ". Send JSON, for example with Content-Type: application/json"));
+    }
+
+    private static boolean isEmpty(HttpServerRequest request) {
+        String length = request.getHeader("Content-Length");
+        return request.getHeader("Transfer-Encoding") == null && (length == null || length.equals("0"));
+    }
+}

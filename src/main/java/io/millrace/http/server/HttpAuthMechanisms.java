@@ -1,0 +1,53 @@
+package io.millrace.http.server;
+
+import io.millrace.common.Clock;
+import io.millrace.security.issuer.IdentityProvider;
+import io.millrace.security.issuer.OidcLoginFlow;
+import io.millrace.security.login.ListenerUserDirectory;
+import io.millrace.security.login.OidcSessions;
+import io.millrace.security.login.PasswordCheck;
+import io.millrace.security.login.SessionTokens;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The HTTP authentication mechanisms. API clients send a password or token with each request, and the console logs in
+ * once. Thread-safe because its components are.
+ *
+ * @param guests the sessions of users authenticated by an identity provider
+ * @param issuer the identity provider whose tokens are accepted, if any
+ * @param signIn the single sign-on provider, if any
+ * @param secret creates the shared cluster secret if it does not exist yet
+ * @param ending revokes sessions before they expire
+ */
+public record HttpAuthMechanisms(
+        PasswordCheck passwords,
+        SessionTokens sessions,
+        OidcSessions guests,
+        Optional<IdentityProvider> issuer,
+        Optional<OidcLoginFlow> signIn,
+        Supplier<Future<Void>> secret,
+        SessionRevoker ending) {
+    /**
+     * Creates the mechanisms for a cluster's users.
+     *
+     * @param users the users from the cluster metadata and from the config
+     */
+    public static HttpAuthMechanisms of(
+            ListenerUserDirectory users, Optional<IdentityProvider> issuer, SessionRevoker ending, Clock clock) {
+        return new HttpAuthMechanisms(
+                new PasswordCheck(users, clock),
+                new SessionTokens(users, clock),
+                new OidcSessions(users.cluster(), clock),
+                issuer,
+                Optional.empty(),
+                Future::succeededFuture,
+                ending);
+    }
+
+    /** Returns a copy with single sign-on through an identity provider. */
+    public HttpAuthMechanisms with(Optional<OidcLoginFlow> way, Supplier<Future<Void>> sharing) {
+        return new HttpAuthMechanisms(passwords, sessions, guests, issuer, way, sharing, ending);
+    }
+}

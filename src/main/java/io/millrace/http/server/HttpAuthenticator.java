@@ -1,0 +1,258 @@
+package io.millrace.http.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.millrace.common.Secret;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ErrorFormat;
+import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.audit.HttpAudit;
+import io.millrace.security.access.Caller;
+import io.millrace.security.token.TokenValidationResult;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.net.URLEncoder;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates requests by password (RFC 7617), bearer token (RFC 6750), client certificate or console session cookie.
+ * Unauthenticated browser users are redirected to the login page. Used by the event loops of one instance.
+ */
+final class HttpAuthenticator implements Handler<RoutingContext> {
+    /** The routing context key of the request's {@link Caller}. */
+    static final String CALLER = "caller";
+    /** The routing context key of a {@link BooleanSupplier} that tells whether the authentication is still valid. */
+    static final String STANDS = "login stands";
+
+    private static final String BASIC = "basic ";
+    private static final String BEARER = "bearer ";
+    private static final String CHALLENGE = "WWW-Authenticate";
+    private static final String PAGE = "/console/login";
+    private static final String FILES = "/console/assets/";
+
+    private static final int SEE_OTHER = 303;
+
+    private final HttpAuthMechanisms users;
+    private final HttpPasswordVerifier passwords;
+    private final Optional<HttpTokenVerifier> tokens;
+    private final BrowserSessions sessions;
+    private final Optional<HttpTls> tls;
+    private final Set<String> open;
+    private final HttpAudit audit;
+
+    /** @param open the paths that require no authentication */
+    HttpAuthenticator(
+            HttpAuthMechanisms users,
+            HttpPasswordVerifier passwords,
+            Optional<HttpTokenVerifier> tokens,
+            BrowserSessions sessions,
+            Optional<HttpTls> tls,
+            Set<String> open,
+            HttpAudit audit) {
+        this.audit = audit;
+        this.users = users;
+        this.passwords = passwords;
+        this.tokens = tokens;
+        this.sessions = sessions;
+        this.tls = tls;
+        this.open = Set.copyOf(open);
+    }
+
+    /** The username and password of a request. */
+    private record Credentials(String user, Secret password) {}
+
+    @Override
+    public void handle(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        String header = request.getHeader("Authorization");
+        Optional<Credentials> given = credentials(header);
+        if (given.isPresent()) {
+            check(context, given.get());
+            return;
+        }
+        if (header != null
+                && tokens.isPresent()
+                && header.toLowerCase(Locale.ROOT).startsWith(BEARER)) {
+            check(
+                    context,
+                    tokens.get(),
+                    Secret.of(header.substring(BEARER.length()).trim()));
+            return;
+        }
+        Optional<String> owner = certificate(request);
+        Optional<AuthenticatedUser> user =
+                owner.map(HttpAuthenticator::byCertificate).or(() -> sessions.visitor(request));
+        Optional<Problem> foreign =
+                owner.isEmpty() && user.isPresent() ? BrowserSessions.complaint(request) : Optional.empty();
+        if (foreign.isPresent()) {
+            refuse(context, foreign.get());
+        } else if (user.isPresent()) {
+            letIn(context, user.get());
+        } else if (isOpen(request)) {
+            context.next();
+        } else if (isForPeople(request)) {
+            sendToLogin(request);
+        } else {
+            refuse(context, needed(isOfCatalog(request) ? wayOfEngines() : wayOfPrograms()));
+        }
+    }
+
+    private String wayOfPrograms() {
+        return "Authenticate with a username and password (curl -u name:password)"
+                + (tokens.isPresent()
+                        ? ", or with a token from the identity provider (curl --oauth2-bearer TOKEN)."
+                        : ".");
+    }
+
+    private String wayOfEngines() {
+        return "Configure credentials in the catalog client: set header.Authorization=Basic followed by the"
+                + " Base64 encoding of name:password"
+                + (tokens.isPresent() ? ", or set token= to a token from the identity provider." : ".");
+    }
+
+    private static boolean isOfCatalog(HttpServerRequest request) {
+        return ErrorFormat.ofPath(request.path()).equals(Optional.of(ErrorFormat.ICEBERG));
+    }
+
+    private boolean isOpen(HttpServerRequest request) {
+        String path = request.path();
+        if (ErrorFormat.ofPath(path).equals(Optional.of(ErrorFormat.STORE))) {
+            return true; // Requests for table files are signed with their own access key, and the others are read-only.
+        }
+        boolean reads =
+                request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+        return reads && (path.equals(PAGE) || path.startsWith(FILES) || open.contains(path));
+    }
+
+    /** Returns whether the request is a browser navigation. */
+    private static boolean isForPeople(HttpServerRequest request) {
+        String accept = request.getHeader("Accept");
+        return request.method().equals(HttpMethod.GET) && accept != null && accept.contains("text/html");
+    }
+
+    private static void sendToLogin(HttpServerRequest request) {
+        request.response()
+                .setStatusCode(SEE_OTHER)
+                .putHeader("Location", PAGE + "?to=" + URLEncoder.encode(request.uri(), UTF_8))
+                .putHeader("Cache-Control", "no-store")
+                .end();
+    }
+
+    private void check(RoutingContext context, Credentials given) {
+        HttpServerRequest request = context.request();
+        request.pause();
+        passwords
+                .accepts(request.remoteAddress().hostAddress(), given.user(), given.password())
+                .onComplete(accepted -> {
+                    audit.login(request, given.user(), "PASSWORD", accepted.succeeded() && accepted.result());
+                    if (accepted.succeeded() && accepted.result()) {
+                        request.resume();
+                        letIn(context, byPassword(given.user()));
+                    } else {
+                        refuse(context, needed("Invalid username or password."));
+                    }
+                });
+    }
+
+    private void check(RoutingContext context, HttpTokenVerifier guard, Secret token) {
+        HttpServerRequest request = context.request();
+        request.pause();
+        guard.judge(request.remoteAddress().hostAddress(), token).onComplete(found -> {
+            if (found.result() instanceof TokenValidationResult.Accepted accepted) {
+                audit.login(request, accepted.owner().name(), "OAUTHBEARER", "");
+                request.resume();
+                letIn(context, guard.visitor(accepted.owner()));
+            } else {
+                boolean isJudged = found.result() instanceof TokenValidationResult.Refused;
+                TokenValidationResult.Refused refused = isJudged
+                        ? (TokenValidationResult.Refused) found.result()
+                        : new TokenValidationResult.Refused("", String.valueOf(found.cause()));
+                audit.login(request, refused.user(), "OAUTHBEARER", refused.reason());
+                request.response().putHeader(CHALLENGE, "Bearer realm=\"millrace\", error=\"invalid_token\"");
+                refuse(context, needed("The token is invalid or has expired. See the broker log for details."));
+            }
+        });
+    }
+
+    private AuthenticatedUser byPassword(String user) {
+        Object basis = users.passwords().basis(user);
+        return new AuthenticatedUser(
+                user, Set.of(), () -> users.passwords().basis(user).equals(basis));
+    }
+
+    private static AuthenticatedUser byCertificate(String user) {
+        return new AuthenticatedUser(user, Set.of(), Optional.empty());
+    }
+
+    private static void letIn(RoutingContext context, AuthenticatedUser authenticatedUser) {
+        String host = context.request().remoteAddress().hostAddress();
+        context.put(CALLER, new Caller("User:" + authenticatedUser.user(), host, authenticatedUser.groups()));
+        authenticatedUser.stands().ifPresent(stands -> context.put(STANDS, stands));
+        context.next();
+    }
+
+    private static Problem needed(String reason) {
+        return new Problem(ProblemCode.LOGIN_NEEDED, reason);
+    }
+
+    private void refuse(RoutingContext context, Problem problem) {
+        HttpServerResponse response = context.response();
+        boolean isAsked = response.headers().contains(CHALLENGE);
+        if (problem.code() == ProblemCode.LOGIN_NEEDED && !isAsked && !isBrowser(context.request())) {
+            response.headers().add(CHALLENGE, "Basic realm=\"millrace\", charset=\"UTF-8\"");
+            if (tokens.isPresent()) {
+                response.headers().add(CHALLENGE, "Bearer realm=\"millrace\"");
+            }
+        }
+        ErrorFormat errorFormat = ErrorFormat.ofPath(context.request().path()).orElse(ErrorFormat.PROBLEM);
+        ApiReply reply = problem.toReply(errorFormat);
+        ClosingResponse.of(response)
+                .setStatusCode(reply.status())
+                .putHeader("Content-Type", reply.mediaType())
+                .end(reply.body());
+    }
+
+    /** A password challenge would make a browser show its own dialog over the console. */
+    private static boolean isBrowser(HttpServerRequest request) {
+        String program = request.getHeader("User-Agent");
+        return program != null && program.startsWith("Mozilla/");
+    }
+
+    private Optional<String> certificate(HttpServerRequest request) {
+        SSLSession session = request.sslSession();
+        try {
+            return session == null || tls.isEmpty()
+                    ? Optional.empty()
+                    : tls.get().names().name(session.getPeerPrincipal().getName());
+        } catch (SSLPeerUnverifiedException showedNone) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Credentials> credentials(@Nullable String header) {
+        if (header == null || !header.toLowerCase(Locale.ROOT).startsWith(BASIC)) {
+            return Optional.empty();
+        }
+        try {
+            String text = new String(
+                    Base64.getDecoder().decode(header.substring(BASIC.length()).trim()), UTF_8);
+            int colon = text.indexOf(':');
+            return colon <= 0
+                    ? Optional.empty()
+                    : Optional.of(new Credentials(text.substring(0, colon), Secret.of(text.substring(colon + 1))));
+        } catch (IllegalArgumentException notBase64) {
+            return Optional.empty();
+        }
+    }
+}

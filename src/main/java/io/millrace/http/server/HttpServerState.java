@@ -1,0 +1,110 @@
+package io.millrace.http.server;
+
+import io.millrace.audit.AuditLog;
+import io.millrace.http.HealthCheck;
+import io.millrace.http.RouteTable;
+import io.millrace.http.access.HttpAccess;
+import io.millrace.http.audit.HttpAudit;
+import io.millrace.quota.QuotaMeters;
+import io.millrace.security.access.AclAuthorizer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The readiness state between the HTTP sockets and the routes. A broker listens before it is ready, so that health
+ * requests can report what it is waiting for. Thread-safe because its state is one immutable value in a volatile field.
+ */
+public final class HttpServerState {
+    private static final HttpAccess EVERYBODY = new HttpAccess(AclAuthorizer.OFF, Set.of());
+
+    /** The client quotas. Set before requests are accepted. */
+    private volatile Optional<HttpQuotas> quotas = Optional.empty();
+
+    /** The audit logger. Set before requests are accepted. */
+    private volatile HttpAudit audit = new HttpAudit(AuditLog.OFF);
+
+    private volatile State state = new State(Optional.empty(), () -> List.of(waiting("starting")));
+
+    /** The routes, once they exist, and the readiness checks. */
+    private record State(
+            Optional<RouteTable> routes,
+            Supplier<List<HealthCheck>> health,
+            Optional<HttpAuthMechanisms> users,
+            HttpAccess access) {
+        State(Optional<RouteTable> routes, Supplier<List<HealthCheck>> health) {
+            this(routes, health, Optional.empty(), EVERYBODY);
+        }
+    }
+
+    private static HealthCheck waiting(String detail) {
+        return HealthCheck.bad("node", detail);
+    }
+
+    /** Marks the broker as not ready for the given reason. Only health requests are served meanwhile. */
+    public void close(String reason) {
+        state = new State(Optional.empty(), () -> List.of(waiting(reason)));
+    }
+
+    /** Marks the broker as not ready, with a reason that is evaluated on each request. */
+    public void close(Supplier<String> reason) {
+        state = new State(Optional.empty(), () -> List.of(waiting(reason.get())));
+    }
+
+    /** Starts accepting requests. */
+    public void open(RouteTable routes, Supplier<List<HealthCheck>> health) {
+        state = new State(Optional.of(routes), health);
+    }
+
+    /** Starts accepting requests, authenticating users if required. */
+    public void open(RouteTable routes, Supplier<List<HealthCheck>> health, HttpAuthMechanisms users) {
+        open(routes, health, users, EVERYBODY);
+    }
+
+    /** Starts accepting requests, authenticating users if required and authorizing their requests. */
+    public void open(
+            RouteTable routes, Supplier<List<HealthCheck>> health, HttpAuthMechanisms users, HttpAccess access) {
+        state = new State(Optional.of(routes), health, Optional.of(users), access);
+    }
+
+    HttpAccess access() {
+        return state.access();
+    }
+
+    Optional<HttpAuthMechanisms> users() {
+        return state.users();
+    }
+
+    /** Enables quota enforcement. */
+    public void limit(QuotaMeters meters) {
+        quotas = Optional.of(new HttpQuotas(meters));
+    }
+
+    Optional<HttpQuotas> quotas() {
+        return quotas;
+    }
+
+    /** Enables auditing of requests and logins. */
+    public void note(AuditLog trail) {
+        audit = new HttpAudit(trail);
+    }
+
+    HttpAudit audit() {
+        return audit;
+    }
+
+    /** Returns whether requests are accepted. */
+    public boolean isOpen() {
+        return state.routes().isPresent();
+    }
+
+    /** Returns the routes, or empty while only health requests are served. */
+    public Optional<RouteTable> routes() {
+        return state.routes();
+    }
+
+    List<HealthCheck> health() {
+        return state.health().get();
+    }
+}

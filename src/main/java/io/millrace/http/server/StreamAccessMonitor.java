@@ -1,0 +1,91 @@
+package io.millrace.http.server;
+
+import io.millrace.http.MediaTypes;
+import io.millrace.http.ServerSentEvent;
+import io.millrace.http.StreamRoute;
+import io.millrace.http.WebSocketCloser;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends a stream, with a reason, when its client is no longer authorized. A stream can run for days while users and ACLs
+ * change. Owned by the connection's event loop; stops when the stream ends, even if the connection serves further
+ * requests.
+ */
+final class StreamAccessMonitor {
+    private static final Logger log = LoggerFactory.getLogger(StreamAccessMonitor.class);
+
+    /** How long a stream may outlive the ACL that authorized it. */
+    private static final long EVERY_MS = 1_000;
+
+    private static final int SWITCHED = 101;
+
+    private final Vertx vertx;
+    private final RoutingContext context;
+    private final Supplier<Optional<String>> obstacle;
+
+    private StreamAccessMonitor(Vertx vertx, RoutingContext context, Supplier<Optional<String>> obstacle) {
+        this.vertx = vertx;
+        this.context = context;
+        this.obstacle = obstacle;
+    }
+
+    /** Starts monitoring a stream. {@code obstacle} returns why the client is no longer authorized. */
+    static void begin(Vertx vertx, RoutingContext context, Supplier<Optional<String>> obstacle) {
+        StreamAccessMonitor watch = new StreamAccessMonitor(vertx, context, obstacle);
+        vertx.setPeriodic(EVERY_MS, watch::look);
+    }
+
+    private void look(long timer) {
+        if (isOver()) {
+            vertx.cancelTimer(timer);
+            return;
+        }
+        obstacle.get().ifPresent(why -> {
+            vertx.cancelTimer(timer);
+            log.info(
+                    "Closing stream {} {}: {}",
+                    context.request().method(),
+                    context.request().path(),
+                    why);
+            end(why);
+        });
+    }
+
+    private @Nullable WebSocketCloser socket() {
+        return context.get(StreamRoute.SOCKET);
+    }
+
+    private boolean isOver() {
+        WebSocketCloser socket = socket();
+        HttpServerResponse response = context.response();
+        return socket == null
+                ? response.closed() || (response.ended() && response.getStatusCode() != SWITCHED)
+                : socket.isClosed();
+    }
+
+    private void end(String why) {
+        WebSocketCloser socket = socket();
+        Consumer<String> own = context.get(StreamRoute.END);
+        HttpServerResponse response = context.response();
+        if (socket != null) {
+            socket.close(WebSocketCloser.FORBIDDEN, why);
+        } else if (own != null) {
+            own.accept(why);
+        } else if (response.headWritten()
+                && MediaTypes.EVENT_STREAM.equals(response.headers().get("Content-Type"))) {
+            response.end(ServerSentEvent.named("error", new JsonObject().put("message", why))
+                    .toBuffer());
+        } else {
+            response.reset(); // The response has not started yet.
+        }
+    }
+}

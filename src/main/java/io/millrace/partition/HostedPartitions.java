@@ -1,0 +1,87 @@
+package io.millrace.partition;
+
+import io.millrace.common.TopicId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registry of the partitions that this broker hosts.
+ *
+ * <p>Thread-safe because the map is concurrent and its arrays are copy-on-write. A lookup takes no lock and allocates
+ * no key. Invariant: a partition's slot holds that partition or nothing.
+ */
+public final class HostedPartitions {
+    private final ConcurrentHashMap<TopicId, @Nullable HostedPartition[]> byTopic = new ConcurrentHashMap<>();
+
+    public Optional<HostedPartition> find(TopicId topicId, int partition) {
+        @Nullable HostedPartition[] slots = byTopic.get(topicId);
+        if (slots == null || partition < 0 || partition >= slots.length) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(slots[partition]);
+    }
+
+    /** All hosted partitions at this moment, in no order. */
+    public List<HostedPartition> all() {
+        List<HostedPartition> found = new ArrayList<>();
+        for (@Nullable HostedPartition[] slots : byTopic.values()) {
+            for (HostedPartition hosted : slots) {
+                if (hosted != null) {
+                    found.add(hosted);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Hosted partitions of one topic. */
+    public List<HostedPartition> ofTopic(TopicId topicId) {
+        @Nullable HostedPartition[] slots = byTopic.get(topicId);
+        List<HostedPartition> found = new ArrayList<>();
+        if (slots != null) {
+            for (HostedPartition hosted : slots) {
+                if (hosted != null) {
+                    found.add(hosted);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Publishes several partitions of one topic together, so that the array is copied only once. */
+    void add(TopicId topicId, List<HostedPartition> added) {
+        int length = added.stream()
+                        .mapToInt(hosted -> hosted.topicPartition().partition())
+                        .max()
+                        .orElse(-1)
+                + 1;
+        byTopic.compute(topicId, (id, slots) -> {
+            @Nullable
+            HostedPartition[] copy =
+                    slots == null ? new HostedPartition[length] : Arrays.copyOf(slots, Math.max(slots.length, length));
+            for (HostedPartition hosted : added) {
+                copy[hosted.topicPartition().partition()] = hosted;
+            }
+            return copy;
+        });
+    }
+
+    /** Removes one partition of a topic. */
+    void remove(TopicId topicId, int partition) {
+        byTopic.computeIfPresent(topicId, (id, slots) -> {
+            @Nullable HostedPartition[] copy = slots.clone();
+            if (partition < copy.length) {
+                copy[partition] = null;
+            }
+            return copy;
+        });
+    }
+
+    void remove(TopicId topicId) {
+        byTopic.remove(topicId);
+    }
+}

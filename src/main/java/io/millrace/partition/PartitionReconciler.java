@@ -1,0 +1,305 @@
+package io.millrace.partition;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.MirrorLink;
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.cluster.RemoteLogRange;
+import io.millrace.cluster.TieredPartitionId;
+import io.millrace.cluster.TopicRegistration;
+import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.config.TopicConfig;
+import io.millrace.partition.role.PartitionLeadership;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.storage.PartitionLog;
+import io.millrace.storage.directory.LogManager;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reconciles this broker's partitions with the metadata image: opens and creates logs, hands them to their owners,
+ * applies config and leadership changes, and removes deleted replicas.
+ *
+ * <p>Owned by the context that created it; images are applied sequentially. Files are opened on a dedicated worker
+ * before they are handed over, so that a thousand new partitions cost an owner one duty cycle.
+ */
+public final class PartitionReconciler implements ImageListener {
+    private static final Logger log = LoggerFactory.getLogger(PartitionReconciler.class);
+
+    private static final long RETRY_OPEN_MS = 10_000;
+
+    /** Creating a log takes a few fsyncs and is I/O-bound, so several are created in parallel. */
+    private static final int FILE_THREADS = 8;
+
+    private final int nodeId;
+    private final LogManager logs;
+    private final HostedPartitions directory;
+    private final PartitionVerticles verticles;
+    private final BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs;
+    private final Vertx vertx;
+    private final Context control;
+    private final BlockingPool files;
+    private final long retryTimerId;
+
+    /** Logs that failed to open and will be retried. An entry is dropped when its topic is deleted. */
+    private final Map<TopicPartition, Opening> failed = new LinkedHashMap<>();
+
+    private Future<Void> lastImage = Future.succeededFuture();
+
+    /** The tiered ranges in the last image, read by the workers that open logs. */
+    private volatile Map<TieredPartitionId, RemoteLogRange> tiers = Map.of();
+
+    private record Opening(
+            TopicPartition topicPartition, TopicId topicId, TopicConfig config, PartitionLeadership term) {}
+
+    private record Opened(List<HostedPartition> hosted, List<Opening> failed) {}
+
+    /**
+     * Creates an instance that has not applied an image yet.
+     *
+     * @param configs returns the effective config of a topic in an image
+     */
+    public PartitionReconciler(
+            Vertx vertx,
+            int nodeId,
+            LogManager logs,
+            HostedPartitions directory,
+            PartitionVerticles verticles,
+            BiFunction<ClusterImage, TopicRegistration, TopicConfig> configs) {
+        this.vertx = vertx;
+        this.nodeId = nodeId;
+        this.logs = logs;
+        this.directory = directory;
+        this.verticles = verticles;
+        this.configs = configs;
+        this.control = vertx.getOrCreateContext();
+        this.files = new BlockingPool(vertx, "millrace-hosting", FILE_THREADS);
+        this.retryTimerId = vertx.setPeriodic(RETRY_OPEN_MS, ignored -> control.runOnContext(now -> retryFailed()));
+    }
+
+    @Override
+    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        return onControl(() -> actOn(previous, current));
+    }
+
+    /** Completes once no image is being applied and no file is being opened or deleted. Later images fail. */
+    public Future<Void> stop() {
+        vertx.cancelTimer(retryTimerId);
+        return onControl(files::drain);
+    }
+
+    private Future<Void> onControl(Supplier<Future<Void>> action) {
+        Context caller = vertx.getOrCreateContext();
+        return Future.future(promise -> control.runOnContext(ignored -> {
+            lastImage = lastImage.transform(before -> action.get());
+            lastImage.onComplete(done -> caller.runOnContext(back -> promise.handle(done)));
+        }));
+    }
+
+    private Future<Void> actOn(ClusterImage previous, ClusterImage current) {
+        followTiers(current.tiers());
+        ImageDiff diff = ImageDiff.between(previous, current);
+        failed.values().removeIf(opening -> diff.removed().contains(opening.topicId()));
+        List<Opening> openings = new ArrayList<>();
+        List<Future<Boolean>> changes = new ArrayList<>();
+        List<HostedPartition> leaving = new ArrayList<>();
+        for (TopicRegistration topic : diff.changed()) {
+            failed.keySet().removeIf(partition -> partition.topic().equals(topic.name()));
+            leaving.addAll(leaving(topic));
+            TopicConfig config = configs.apply(current, topic);
+            Optional<String> mirrorOf = current.mirrors().sourceOf(topic.id()).map(MirrorLink::address);
+            for (PartitionRegistration registration : ImageDiff.onNode(topic, nodeId)) {
+                Optional<HostedPartition> hosted = directory.find(topic.id(), registration.partition());
+                PartitionLeadership partitionLeadership = new PartitionLeadership(nodeId, registration, mirrorOf);
+                if (hosted.isPresent()) {
+                    changes.add(hosted.get().updateConfig(control, config));
+                    changes.add(hosted.get().begin(control, partitionLeadership));
+                } else {
+                    openings.add(new Opening(
+                            new TopicPartition(topic.name(), registration.partition()),
+                            topic.id(),
+                            config,
+                            partitionLeadership));
+                }
+            }
+        }
+        Future<Void> removed = removeTopics(diff.removed());
+        return removed.transform(ignored -> removeReplicas(leaving))
+                .transform(ignored -> openAll(openings))
+                .compose(ignored -> Future.join(changes))
+                .compose(ignored -> removed); // Fail while a log remains, so that its deletion is not forgotten.
+    }
+
+    /** Applies the tiered ranges. Must precede the leader epochs that depend on them. */
+    private void followTiers(Map<TieredPartitionId, RemoteLogRange> now) {
+        if (now != tiers) {
+            tiers = now;
+            directory.all().forEach(hosted -> hosted.tier(tier(hosted)));
+        }
+    }
+
+    private Optional<RemoteLogRange> tier(HostedPartition hosted) {
+        return Optional.ofNullable(tiers.get(
+                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition())));
+    }
+
+    /** Returns the hosted partitions of a topic that have been reassigned to other brokers. */
+    private List<HostedPartition> leaving(TopicRegistration topic) {
+        return directory.ofTopic(topic.id()).stream()
+                .filter(hosted ->
+                        ImageDiff.leftNode(topic, hosted.topicPartition().partition(), nodeId))
+                .toList();
+    }
+
+    // ---- removing
+
+    private Future<Void> removeTopics(List<TopicId> topicIds) {
+        List<HostedPartition> removed = new ArrayList<>();
+        for (TopicId topicId : topicIds) {
+            removed.addAll(directory.ofTopic(topicId));
+            directory.remove(topicId);
+        }
+        return remove(removed, OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, " was deleted");
+    }
+
+    private Future<Void> removeReplicas(List<HostedPartition> leaving) {
+        leaving.forEach(hosted ->
+                directory.remove(hosted.topicId(), hosted.topicPartition().partition()));
+        return remove(leaving, OperationError.Reason.NOT_LEADER, " no longer has a replica on this broker");
+    }
+
+    private Future<Void> remove(List<HostedPartition> removed, OperationError.Reason reason, String why) {
+        if (removed.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        List<Future<Boolean>> retired = removed.stream()
+                .map(hosted -> hosted.retire(control, new OperationError(reason, hosted.topicPartition() + why)))
+                .toList();
+        return Future.join(retired)
+                .compose(ignored -> files.run(() -> {
+                    deleteLogs(removed);
+                    return null;
+                }));
+    }
+
+    /** Deletes logs durably. Throws if one may remain or could reappear after a power failure. */
+    private void deleteLogs(List<HostedPartition> removed) throws IOException {
+        IOException first = null;
+        for (HostedPartition hosted : removed) {
+            try {
+                verticles.hostingWork().run(() -> logs.delete(hosted.topicPartition()));
+            } catch (IOException failure) {
+                log.error(
+                        "{}: failed to delete {} ({}). Remove the directory manually while the broker is stopped",
+                        hosted.topicPartition(),
+                        hosted.log().directory(),
+                        failure.toString());
+                first = first == null ? failure : first;
+            }
+        }
+        verticles.hostingWork().run(logs::settleDeletions);
+        if (first != null) {
+            throw first;
+        }
+    }
+
+    // ---- opening
+
+    private Future<Void> openAll(List<Opening> openings) {
+        if (openings.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        int share = Math.max(1, (openings.size() + FILE_THREADS - 1) / FILE_THREADS);
+        List<Future<Opened>> shares = new ArrayList<>(FILE_THREADS);
+        for (int from = 0; from < openings.size(); from += share) {
+            List<Opening> part = openings.subList(from, Math.min(openings.size(), from + share));
+            shares.add(files.run(() -> open(part)));
+        }
+        return Future.join(shares)
+                .compose(all -> Future.join(all.<Opened>list().stream()
+                                .map(this::handToOwners)
+                                .toList())
+                        .mapEmpty());
+    }
+
+    private Opened open(List<Opening> openings) {
+        List<HostedPartition> hosted = new ArrayList<>(openings.size());
+        List<Opening> notOpened = new ArrayList<>();
+        for (Opening opening : openings) {
+            try {
+                hosted.add(verticles.hostingWork().get(() -> open(opening)));
+            } catch (IOException | RuntimeException failure) {
+                log.error(
+                        "{}: failed to open the log, retrying every {} s: {}",
+                        opening.topicPartition(),
+                        RETRY_OPEN_MS / 1000,
+                        failure.toString());
+                notOpened.add(opening);
+            }
+        }
+        return new Opened(hosted, notOpened);
+    }
+
+    private HostedPartition open(Opening opening) throws IOException {
+        TopicPartition topicPartition = opening.topicPartition();
+        Optional<PartitionLog> existing = logs.log(topicPartition);
+        if (existing.isPresent() && !existing.get().topicId().equals(opening.topicId())) {
+            log.warn(
+                    "{}: deleting the local log of topic ID {}, because the topic was deleted while this broker"
+                            + " was down",
+                    topicPartition,
+                    existing.get().topicId());
+            logs.delete(topicPartition);
+        }
+        PartitionLog opened = logs.create(topicPartition, opening.topicId(), opening.config());
+        opened.updateConfig(opening.config());
+        Optional<RemoteLogRange> tier =
+                Optional.ofNullable(tiers.get(new TieredPartitionId(opening.topicId(), topicPartition.partition())));
+        if (opening.term().leading() && !opening.term().mirroring()) {
+            TieredLogAlignment.continueFrom(opened, tier);
+            opened.beginLeaderEpoch(opening.term().leaderEpoch());
+        }
+        PartitionOwner owner = verticles.ownerOf(opening.topicId(), topicPartition.partition());
+        return new HostedPartition(opened, verticles.budget(), owner, opening.term());
+    }
+
+    private Future<Void> handToOwners(Opened opened) {
+        opened.failed().forEach(opening -> {
+            failed.put(opening.topicPartition(), opening);
+            verticles.giveWay(opening.topicId(), opening.topicPartition().partition());
+        });
+        Map<TopicId, List<HostedPartition>> byTopic = new LinkedHashMap<>();
+        for (HostedPartition hosted : opened.hosted()) {
+            byTopic.computeIfAbsent(hosted.topicId(), id -> new ArrayList<>()).add(hosted);
+        }
+        opened.hosted().forEach(hosted -> hosted.tier(tier(hosted)));
+        byTopic.forEach(directory::add);
+        List<Future<Boolean>> attached =
+                opened.hosted().stream().map(hosted -> hosted.attach(control)).toList();
+        return Future.join(attached).mapEmpty();
+    }
+
+    private void retryFailed() {
+        if (failed.isEmpty()) {
+            return;
+        }
+        lastImage = lastImage.transform(before -> {
+            List<Opening> again = List.copyOf(failed.values());
+            failed.clear();
+            return openAll(again);
+        });
+    }
+}

@@ -1,0 +1,97 @@
+package io.millrace.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Tracks, for each idempotent producer, the first batch that a partition rejected with a retriable error, until it is
+ * retried.
+ *
+ * <p>Up to four more batches may be in flight after it. If the partition recovers at that moment, they are out of order
+ * through no fault of the producer. On an out-of-order error, librdkafka bumps its epoch for all partitions and resends
+ * everything unacknowledged, which duplicates records that were already written. These batches therefore get a
+ * retriable error as well.
+ *
+ * <p>Thread-safe because the map is concurrent, and one thread at a time handles the batches of a producer.
+ */
+final class RejectedBatchTracker {
+    /** Errors after which producers retry the same batch. */
+    private static final Set<Reason> PASSING = EnumSet.of(
+            Reason.NOT_LEADER,
+            Reason.LEADER_NOT_AVAILABLE,
+            Reason.SEPARATED,
+            Reason.NOT_ENOUGH_REPLICAS,
+            Reason.STORAGE_ERROR,
+            Reason.DISK_FULL,
+            Reason.THROTTLED);
+
+    private static final int MOST_PRODUCERS = 1_000;
+
+    /**
+     * More than any client has in flight. A producer that has abandoned its first batch gets the real error after this
+     * many.
+     */
+    private static final int MOST_BEHIND = 8;
+
+    private final Map<Long, First> firsts = new ConcurrentHashMap<>();
+
+    /**
+     * @param behind how many later batches were rejected because of this one, since the last rejection for another
+     *     reason
+     */
+    private record First(short epoch, int sequence, AtomicInteger behind) {
+        boolean isBefore(RecordBatch batch) {
+            int distance = RecordBatch.subtractSequence(batch.baseSequence(), sequence);
+            return batch.producerEpoch() == epoch && distance > 0 && distance < Integer.MAX_VALUE / 2;
+        }
+    }
+
+    /** Records that the batch at {@code start} was rejected before it was written. */
+    void refused(ByteBuffer records, int start, OperationError operationError) {
+        if (!PASSING.contains(operationError.reason()) || !isOfProducer(records, start)) {
+            return;
+        }
+        RecordBatch batch = new RecordBatch().wrap(records, start);
+        First first = firsts.get(batch.producerId());
+        if (first != null && first.isBefore(batch)) {
+            first.behind().set(0);
+            return;
+        }
+        if (first == null && firsts.size() >= MOST_PRODUCERS) {
+            firsts.clear(); // Most have moved to another leader. The others are recorded again on their next retry.
+        }
+        firsts.put(batch.producerId(), new First(batch.producerEpoch(), batch.baseSequence(), new AtomicInteger()));
+    }
+
+    /** Records that the batch is in the log, whether newly appended or a duplicate. */
+    void taken(ByteBuffer records, int start) {
+        if (!firsts.isEmpty() && isOfProducer(records, start)) {
+            RecordBatch batch = new RecordBatch().wrap(records, start);
+            firsts.computeIfPresent(
+                    batch.producerId(),
+                    (producer, first) ->
+                            first.sequence() == batch.baseSequence() || first.isBefore(batch) ? null : first);
+        }
+    }
+
+    /** Returns whether a batch is out of order because an earlier one was rejected. */
+    boolean explains(ByteBuffer records, int start) {
+        if (firsts.isEmpty() || !isOfProducer(records, start)) {
+            return false;
+        }
+        RecordBatch batch = new RecordBatch().wrap(records, start);
+        First first = firsts.get(batch.producerId());
+        return first != null && first.isBefore(batch) && first.behind().incrementAndGet() <= MOST_BEHIND;
+    }
+
+    private static boolean isOfProducer(ByteBuffer records, int start) {
+        return records.limit() - start >= RecordBatch.HEADER_BYTES && RecordBatch.hasProducerId(records, start);
+    }
+}

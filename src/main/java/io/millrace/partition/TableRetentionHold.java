@@ -1,0 +1,35 @@
+package io.millrace.partition;
+
+import io.millrace.storage.RetentionHold.Span;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Retains expired segments until the topic's table has their records, up to a maximum hold time per segment. The time
+ * starts again after a restart. Owned by the partition's context; bounded by the number of segments.
+ */
+public final class TableRetentionHold {
+    /** When each segment expired, by base offset. */
+    private final TreeMap<Long, Long> overSinceMs = new TreeMap<>();
+
+    /**
+     * Returns how many of the expired segments may be deleted.
+     *
+     * @param freeBelow segments that end at or before this offset are in the table or in tiered storage, or were
+     *     removed by DeleteRecords
+     */
+    public int release(List<Span> expired, long freeBelow, long holdMs, long nowMs) {
+        overSinceMs.keySet().retainAll(expired.stream().map(Span::baseOffset).collect(Collectors.toSet()));
+        expired.forEach(segment -> overSinceMs.putIfAbsent(segment.baseOffset(), nowMs));
+        int count = 0;
+        for (Span segment : expired) {
+            if (segment.endOffset() > freeBelow
+                    && nowMs - overSinceMs.getOrDefault(segment.baseOffset(), nowMs) < holdMs) {
+                return count;
+            }
+            count++;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,173 @@
+package io.millrace.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.record.RecordBatch;
+import io.millrace.storage.PartitionLog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the first appends of a transaction until the coordinator confirms that this partition is part of it (KIP-890).
+ * Otherwise a batch that arrives after its transaction's marker would open a hanging transaction.
+ *
+ * <p>Owned by the partition's context. Waiting appends keep their arrival order, and later appends do not overtake
+ * them. Bounded by the requests in flight. Invariant: a result counts only if no marker of the producer has arrived
+ * since the request, because it may refer to the transaction that the marker ended.
+ */
+final class TransactionVerificationQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionVerificationQueue.class);
+
+    /** How many producers' first sequences are remembered after a failed verification. The oldest is evicted first. */
+    private static final int MAX_FIRST_SEQUENCES = 1_000;
+
+    private final HostedPartition partition;
+    private final PartitionLog log;
+    private final RecordBatch batch = new RecordBatch();
+    private final Map<Producer, Queue> waiting = new LinkedHashMap<>();
+    private final Map<Producer, Integer> firstSequences = new LinkedHashMap<>();
+    private long attempts;
+
+    private record Producer(long id, short epoch) {}
+
+    /** The appends that are waiting for the verification of one producer's transaction. */
+    private static final class Queue {
+        private final ProduceTransaction transaction;
+        private final List<QueuedAppend> appends = new ArrayList<>(1);
+        private long attempt;
+        private boolean outdated;
+
+        Queue(ProduceTransaction transaction) {
+            this.transaction = transaction;
+        }
+    }
+
+    TransactionVerificationQueue(HostedPartition partition) {
+        this.partition = partition;
+        this.log = partition.log();
+    }
+
+    /** The decision for an append. */
+    enum Passage {
+        /** The append may proceed. */
+        OPEN,
+        /** The append is queued until its transaction is verified. */
+        WAITS,
+        /** An earlier batch has not arrived yet. */
+        OUT_OF_ORDER
+    }
+
+    /** Decides whether an append may proceed, given the log's producer state. */
+    Passage admit(QueuedAppend append, ProduceTransaction transaction) {
+        if (!isTransactional(append)) {
+            return Passage.OPEN;
+        }
+        Producer producer = new Producer(batch.producerId(), batch.producerEpoch());
+        Queue queue = waiting.get(producer);
+        if (queue == null) {
+            if (log.inTransaction(producer.id(), producer.epoch())) {
+                return Passage.OPEN;
+            }
+            if (!mayBeFirst(producer, batch.baseSequence(), transaction)) {
+                return Passage.OUT_OF_ORDER;
+            }
+            queue = new Queue(transaction);
+            waiting.put(producer, queue);
+            ask(producer, queue);
+        }
+        queue.appends.add(append);
+        return Passage.WAITS;
+    }
+
+    private boolean isTransactional(QueuedAppend append) {
+        return append.records().remaining() >= RecordBatch.HEADER_BYTES
+                && batch.wrap(append.records(), append.records().position()).isTransactional();
+    }
+
+    /**
+     * The log accepts any sequence from an unknown producer, so the first one is enforced here: 0 if every transaction
+     * starts at 0, otherwise the lowest seen.
+     */
+    private boolean mayBeFirst(Producer producer, int sequence, ProduceTransaction transaction) {
+        if (isKnown(producer)) {
+            return true;
+        }
+        if (transaction.adds()) {
+            return sequence == 0;
+        }
+        int first = Math.min(sequence, firstSequences.getOrDefault(producer, Integer.MAX_VALUE));
+        firstSequences.put(producer, first);
+        if (firstSequences.size() > MAX_FIRST_SEQUENCES) {
+            firstSequences.remove(firstSequences.keySet().iterator().next());
+        }
+        return sequence == first;
+    }
+
+    /** A producer whose state cannot be read is treated as new, which admits less; its append then reports the storage error. */
+    private boolean isKnown(Producer producer) {
+        try {
+            return log.knowsProducer(producer.id());
+        } catch (IOException unreadable) {
+            LOG.debug("{}: cannot read the state of producer {}", log.topicPartition(), producer.id(), unreadable);
+            return false;
+        }
+    }
+
+    private void ask(Producer producer, Queue queue) {
+        queue.attempt = ++attempts;
+        queue.outdated = false;
+        queue.transaction
+                .verifier()
+                .verify(partition, new VerificationRequest(producer.id(), producer.epoch(), queue.attempt));
+    }
+
+    /**
+     * Applies the result of the latest verification for a producer, and verifies again if a marker has arrived since
+     * the request.
+     *
+     * @return the appends that stop waiting, in order; empty if the result is stale
+     */
+    List<QueuedAppend> onAnswer(VerificationRequest verification, Optional<OperationError> refusal) {
+        Producer producer = new Producer(verification.producerId(), verification.producerEpoch());
+        Queue queue = waiting.get(producer);
+        if (queue == null || queue.attempt != verification.attempt()) {
+            return List.of();
+        }
+        if (queue.outdated && refusal.isEmpty()) {
+            ask(producer, queue);
+            return List.of();
+        }
+        waiting.remove(producer);
+        if (refusal.isEmpty()) {
+            firstSequences.remove(producer);
+        }
+        return queue.appends;
+    }
+
+    /** Called after an append. A marker invalidates the in-flight verifications for its producer. */
+    void onAppended(QueuedAppend append) {
+        if (waiting.isEmpty() || append.origin().ofProducer()) {
+            return;
+        }
+        long producerId = batch.wrap(append.records(), append.start()).producerId();
+        if (batch.isControl()) {
+            waiting.forEach((producer, queue) -> queue.outdated |= producer.id() == producerId);
+        }
+    }
+
+    /** Removes and returns all waiting appends. In-flight results will be ignored. */
+    List<QueuedAppend> clear() {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
+        List<QueuedAppend> all = new ArrayList<>();
+        waiting.values().forEach(queue -> all.addAll(queue.appends));
+        waiting.clear();
+        return all;
+    }
+}

@@ -1,0 +1,92 @@
+package io.millrace.partition.housekeeping;
+
+import io.millrace.common.Clock;
+import io.millrace.config.HousekeepingConfig;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.storage.LogScrub;
+import io.millrace.storage.PartitionLog;
+import io.millrace.storage.directory.LogManager;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Scrubs logs for disk corruption at up to {@code log.scrub.bytes.per.second}: pre-existing records soon after startup,
+ * then all records every {@code log.scrub.interval.ms}. Findings are recorded in each log, where the partition picks
+ * them up.
+ *
+ * <p>Owned by the context that runs the steps, which are sequential. Only the reads run on a worker.
+ */
+final class LogScrubber {
+    static final long STEP_INTERVAL_MS = 100;
+
+    private static final Logger log = LoggerFactory.getLogger(LogScrubber.class);
+
+    private final Clock clock;
+    private final LogManager logs;
+    private final BlockingPool files;
+    private final long stepBytes;
+    private final long intervalNanos;
+
+    /** The logs that remain to be scrubbed in this round. */
+    private final Deque<PartitionLog> left = new ArrayDeque<>();
+
+    private @Nullable LogScrub current;
+    private boolean firstRound = true;
+    private long nextRoundNanos;
+
+    LogScrubber(HousekeepingConfig config, Clock clock, LogManager logs, BlockingPool files) {
+        this.clock = clock;
+        this.logs = logs;
+        this.files = files;
+        this.stepBytes = config.scrubBytesPerSecond() * STEP_INTERVAL_MS / TimeUnit.SECONDS.toMillis(1);
+        this.intervalNanos = TimeUnit.MILLISECONDS.toNanos(config.scrubIntervalMs());
+        this.nextRoundNanos = clock.nowNanos();
+    }
+
+    /** Runs the next step, if a round is in progress or due. */
+    Future<Void> step() {
+        if (current == null && left.isEmpty()) {
+            if (clock.nowNanos() - nextRoundNanos < 0) {
+                return Future.succeededFuture();
+            }
+            nextRoundNanos = clock.nowNanos() + intervalNanos;
+            left.addAll(List.copyOf(logs.logs()));
+        }
+        boolean all = !firstRound;
+        return files.run(() -> {
+            read(all);
+            return null;
+        });
+    }
+
+    private void read(boolean all) {
+        long bytes = 0;
+        while (bytes < stepBytes && (current != null || !left.isEmpty())) {
+            if (current == null) {
+                current = left.removeFirst().damage().scrub(all);
+            }
+            long read = read(current, stepBytes - bytes);
+            bytes += read;
+            current = read == 0 ? null : current;
+        }
+        if (current == null && left.isEmpty()) {
+            firstRound = false;
+        }
+    }
+
+    private static long read(LogScrub scrub, long maxBytes) {
+        try {
+            return scrub.step(maxBytes);
+        } catch (IOException unreadable) {
+            log.warn("The corruption scan is skipping a log that cannot be read: {}", unreadable.toString());
+            return 0;
+        }
+    }
+}

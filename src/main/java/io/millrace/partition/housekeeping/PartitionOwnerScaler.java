@@ -1,0 +1,43 @@
+package io.millrace.partition.housekeeping;
+
+import io.millrace.cluster.ClusterImage;
+import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.partition.PartitionVerticles;
+import io.vertx.core.Future;
+import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Resizes the pool of partition owners to the number that is configured for this broker. Thread-safe because {@code
+ * PartitionVerticles} is.
+ */
+public final class PartitionOwnerScaler implements ImageListener {
+    private static final Logger log = LoggerFactory.getLogger(PartitionOwnerScaler.class);
+
+    private final PartitionVerticles verticles;
+    private final ToIntFunction<ClusterImage> wanted;
+
+    /**
+     * Creates the listener.
+     *
+     * @param wanted returns the number of owners for a metadata image
+     */
+    public PartitionOwnerScaler(PartitionVerticles verticles, ToIntFunction<ClusterImage> wanted) {
+        this.verticles = verticles;
+        this.wanted = wanted;
+    }
+
+    /** Does not wait for the partitions to move, so that a stalled disk cannot block metadata updates. */
+    @Override
+    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        int count = wanted.applyAsInt(current);
+        if (count != verticles.count()) {
+            verticles
+                    .resize(count)
+                    .onFailure(failure ->
+                            log.error("Failed to distribute partitions across {} instances", count, failure));
+        }
+        return Future.succeededFuture();
+    }
+}

@@ -1,0 +1,41 @@
+package io.millrace.partition.role;
+
+import io.millrace.replica.FetchPoint;
+import java.nio.ByteBuffer;
+
+/**
+ * A leader's fetch response for one partition. Immutable except for the position of {@code records}.
+ *
+ * <p>Each response carries the fetch position of its request, so that stale responses can be dropped.
+ */
+public sealed interface LeaderFetchResult {
+    /** Returns the fetch position of the request. */
+    FetchPoint point();
+
+    /** Record bytes it carries. */
+    default int sizeBytes() {
+        return 0;
+    }
+
+    /**
+     * The logs match up to the fetch offset, and these records, possibly none, come next.
+     *
+     * @param records batches that the receiver now owns; a trailing partial batch is ignored
+     */
+    record Records(FetchPoint point, long highWatermark, long logStartOffset, ByteBuffer records)
+            implements LeaderFetchResult {
+        @Override
+        public int sizeBytes() {
+            return records.remaining();
+        }
+    }
+
+    /**
+     * The logs diverge. Holds the leader's largest epoch at or below the follower's last epoch, and its end offset on
+     * the leader.
+     */
+    record Diverging(FetchPoint point, int epoch, long endOffsetExclusive) implements LeaderFetchResult {}
+
+    /** The fetch offset is outside the leader's log. */
+    record OutOfRange(FetchPoint point, long logStartOffset, long logEndOffset) implements LeaderFetchResult {}
+}

@@ -1,0 +1,63 @@
+package io.millrace.partition.role;
+
+import io.millrace.cluster.PartitionRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicPartition;
+import java.util.Optional;
+
+/**
+ * A partition's leadership metadata, from this broker's point of view. Immutable.
+ *
+ * @param mirrorOf a human-readable name of the mirror source, or empty if producers write to the partition; changes
+ *     only with the leader epoch
+ */
+public record PartitionLeadership(int nodeId, PartitionRegistration registration, Optional<String> mirrorOf) {
+    /** Creates the metadata of a partition that is not a mirror. */
+    public PartitionLeadership(int nodeId, PartitionRegistration registration) {
+        this(nodeId, registration, Optional.empty());
+    }
+
+    public int leader() {
+        return registration.leader();
+    }
+
+    public int leaderEpoch() {
+        return registration.leaderEpoch();
+    }
+
+    public boolean leading() {
+        return leader() == nodeId;
+    }
+
+    /** Returns whether this broker mirrors the records from another cluster. */
+    public boolean mirroring() {
+        return leading() && mirrorOf.isPresent();
+    }
+
+    /** Returns whether another replica is in sync, and so has all committed records. */
+    public boolean othersInSync() {
+        return registration.isr().stream().anyMatch(node -> node != nodeId);
+    }
+
+    public boolean inSync() {
+        return registration.isr().contains(nodeId);
+    }
+
+    /** Returns whether this broker has the only replica, so that everything on its disk is committed. */
+    public boolean alone() {
+        return registration.replicas().size() == 1;
+    }
+
+    /** Returns the error for client requests in this leader epoch, or empty if this broker is the leader. */
+    Optional<OperationError> closed(TopicPartition partition) {
+        if (leading()) {
+            return Optional.empty();
+        }
+        return registration
+                .withoutLeader(partition.topic())
+                .or(() -> Optional.of(new OperationError(
+                        OperationError.Reason.NOT_LEADER,
+                        "this broker is not the leader of " + partition + "; the leader is broker " + leader()
+                                + " in leader epoch " + leaderEpoch())));
+    }
+}

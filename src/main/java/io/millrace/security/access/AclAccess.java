@@ -1,0 +1,144 @@
+package io.millrace.security.access;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The permissions that the ACLs grant to one caller. Decisions are cached, because requests keep naming the same few
+ * topics. The owner must create a new instance when the ACLs change.
+ */
+public final class AclAccess implements Access {
+    /**
+     * The maximum number of cached decisions per resource type. Beyond it the cache is cleared, so arbitrary names
+     * cannot exhaust memory.
+     */
+    private static final int MAX_ANSWERS = 10_000;
+
+    private final AccessPolicy policy;
+    private final AclSet rules;
+    private final Caller caller;
+    private final CallerPrincipals callerPrincipals;
+    private final boolean isSuperUser;
+    private final Map<ResourceKind, Map<String, Integer>> answers = new EnumMap<>(ResourceKind.class);
+
+    public AclAccess(AccessPolicy policy, AclSet rules, Caller caller) {
+        this.policy = policy;
+        this.rules = rules;
+        this.caller = caller;
+        this.callerPrincipals = CallerPrincipals.of(caller, rules.roles());
+        this.isSuperUser = callerPrincipals.areIn(policy.superUsers());
+        for (ResourceKind kind : ResourceKind.values()) {
+            answers.put(kind, new ConcurrentHashMap<>(2));
+        }
+    }
+
+    /** Returns the ACLs on which the decisions are based. */
+    public AclSet rules() {
+        return rules;
+    }
+
+    public Caller caller() {
+        return caller;
+    }
+
+    @Override
+    public int operationsOn(ResourceKind kind, String name) {
+        if (isSuperUser) {
+            return Operation.EVERY;
+        }
+        Map<String, Integer> known = answers.getOrDefault(kind, Map.of());
+        Integer answer = known.get(name);
+        if (answer != null) {
+            return answer;
+        }
+        int found = decide(kind, name);
+        if (known.size() >= MAX_ANSWERS) {
+            known.clear();
+        }
+        known.put(name, found);
+        return found;
+    }
+
+    private int decide(ResourceKind kind, String name) {
+        Tally tally = new Tally();
+        Optional<String> whole = ResourcePattern.maskedTopic(kind, name);
+        if (whole.isPresent()) {
+            about(kind, name).forEach(tally::count);
+            return ((tally.allowed & ~tally.refused) | operationsOn(kind, whole.get())) & Operation.READ.bit();
+        }
+        rules.about(kind, name, tally::count);
+        return tally.anyRule || !policy.openWithoutRules() ? tally.allowed & ~tally.refused : Operation.EVERY;
+    }
+
+    /**
+     * Returns the ACLs that match a resource. A masked view matches only ACLs that name it explicitly: a principal that
+     * can read every topic does not need it.
+     */
+    private List<AclEntry> about(ResourceKind kind, String name) {
+        boolean isMasked = ResourcePattern.maskedTopic(kind, name).isPresent();
+        List<AclEntry> about = new ArrayList<>();
+        rules.about(kind, name, rule -> {
+            if (!isMasked || rule.pattern().isMasked()) {
+                about.add(rule);
+            }
+        });
+        return about;
+    }
+
+    /** The combined effect of the ACLs on one resource. */
+    private final class Tally {
+        private boolean anyRule;
+        private int allowed;
+        private int refused;
+
+        void count(AclEntry rule) {
+            anyRule = true;
+            if (rule.isFor(callerPrincipals)) {
+                if (rule.allows()) {
+                    allowed |= rule.decides();
+                } else {
+                    refused |= rule.decides();
+                }
+            }
+        }
+    }
+
+    /** Returns the decision with its reason. */
+    public AuthorizationDecision explain(Operation operation, ResourceKind kind, String name) {
+        if (isSuperUser) {
+            return new AuthorizationDecision(true, AuthorizationDecision.Reason.SUPER_USER, List.of());
+        }
+        Optional<AuthorizationDecision> whole =
+                ResourcePattern.maskedTopic(kind, name).map(topic -> explain(operation, kind, topic));
+        if (whole.isPresent() && (whole.get().allowed() || operation != Operation.READ)) {
+            return whole.get();
+        }
+        List<AclEntry> about = about(kind, name);
+        if (about.isEmpty()) {
+            return new AuthorizationDecision(
+                    whole.isEmpty() && policy.openWithoutRules(), AuthorizationDecision.Reason.NO_RULES, List.of());
+        }
+        List<AclEntry> deciding = about.stream()
+                .filter(rule -> rule.isFor(callerPrincipals) && (rule.decides() & operation.bit()) != 0)
+                .toList();
+        List<AclEntry> refusing =
+                deciding.stream().filter(rule -> !rule.allows()).toList();
+        if (!refusing.isEmpty()) {
+            return new AuthorizationDecision(false, AuthorizationDecision.Reason.RULE, refusing);
+        }
+        return deciding.isEmpty()
+                ? new AuthorizationDecision(false, AuthorizationDecision.Reason.NO_MATCH, about)
+                : new AuthorizationDecision(true, AuthorizationDecision.Reason.RULE, deciding);
+    }
+
+    @Override
+    public boolean allowsSomewhere(Operation operation, ResourceKind kind) {
+        // Probing a name without ACLs covers super users and clusters that allow access if no ACL is found.
+        return allows(operation, kind, "hardcode")
+                || new AllowedResourceSearch(rules, callerPrincipals, operation, kind).finds();
+    }
+}

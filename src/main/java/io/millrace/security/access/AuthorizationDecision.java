@@ -1,0 +1,24 @@
+package io.millrace.security.access;
+
+import java.util.List;
+
+/**
+ * An authorization decision and its reason. Immutable.
+ *
+ * @param rules the deciding ACLs or, if none decided, those that match the resource
+ */
+public record AuthorizationDecision(boolean allowed, Reason reason, List<AclEntry> rules) {
+    public AuthorizationDecision {
+        rules = List.copyOf(rules);
+    }
+
+    /** The reason for a decision. */
+    public enum Reason {
+        SUPER_USER,
+        RULE,
+        /** No ACL matches the resource. */
+        NO_RULES,
+        /** The resource has ACLs, but none matches this caller and operation. */
+        NO_MATCH
+    }
+}

@@ -1,0 +1,42 @@
+package io.millrace.security.login;
+
+import io.millrace.common.Secret;
+import java.math.BigInteger;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The cluster's users combined with those in a listener's config. Thread-safe.
+ *
+ * @param cluster supplies the cluster's current users; called on every use
+ * @param passwords the passwords from the config, by user name
+ */
+public record ListenerUserDirectory(Supplier<Users> cluster, Map<String, Secret> passwords) implements UserDirectory {
+    private static final String OWN_SECRET = new BigInteger(256, new SecureRandom()).toString();
+
+    public ListenerUserDirectory {
+        passwords = Map.copyOf(passwords);
+    }
+
+    @Override
+    public Optional<ScramCredential> credential(String user, ScramMechanism mechanism) {
+        return cluster.get().credential(user, mechanism);
+    }
+
+    @Override
+    public Optional<Secret> password(String user) {
+        return Optional.ofNullable(passwords.get(user));
+    }
+
+    @Override
+    public ScramCredential stranger(String user, ScramMechanism mechanism) {
+        return cluster.get().stranger(user, mechanism, OWN_SECRET);
+    }
+
+    @Override
+    public ScramCredential stranger(String user) {
+        return cluster.get().stranger(user, OWN_SECRET);
+    }
+}

@@ -1,0 +1,20 @@
+package io.millrace.security.login;
+
+import io.millrace.common.Secret;
+import java.security.SecureRandom;
+
+/** Generates passwords that are unguessable and easy to type. Stateless. */
+public final class PasswordGenerator {
+    private static final int LENGTH = 24;
+    /** Excludes characters that look alike. */
+    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
+
+    private PasswordGenerator() {}
+
+    public static Secret make() {
+        return Secret.of(new SecureRandom()
+                .ints(LENGTH, 0, LETTERS.length())
+                .collect(StringBuilder::new, (text, index) -> text.append(LETTERS.charAt(index)), StringBuilder::append)
+                .toString());
+    }
+}

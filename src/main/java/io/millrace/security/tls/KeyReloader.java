@@ -1,0 +1,109 @@
+package io.millrace.security.tls;
+
+import io.millrace.common.Clock;
+import io.millrace.security.keys.Identity;
+import io.millrace.security.keys.KeySource;
+import io.millrace.security.keys.UnusableKeysException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The key material of one listener, loaded at startup and reloaded when its files or configs change. If the new keys
+ * are unusable, the error is reported once and the old keys stay in use. Used by one thread at a time; performs file
+ * I/O.
+ */
+public final class KeyReloader {
+    private static final Logger log = LoggerFactory.getLogger(KeyReloader.class);
+    private static final Duration SOON = Duration.ofDays(30);
+
+    private final String port;
+    private final Clock clock;
+    private Stamp seen;
+    private Stamp refused;
+    private LoadedKeys current;
+
+    /** The key sources and the state of their files at load time. */
+    private record Stamp(KeySource keys, KeySource trust, FileStamp keyFile, FileStamp trustFile) {
+        static Stamp of(TlsSettings settings) {
+            return new Stamp(
+                    settings.keys(),
+                    settings.trust(),
+                    FileStamp.of(settings.keys().location()),
+                    FileStamp.of(settings.trust().location()));
+        }
+    }
+
+    /**
+     * Loads the initial keys.
+     *
+     * @param port the listener's name in messages
+     */
+    public KeyReloader(String port, TlsSettings settings, Clock clock) throws UnusableKeysException {
+        this.port = port;
+        this.clock = clock;
+        this.seen = Stamp.of(settings);
+        this.refused = seen;
+        this.current = LoadedKeys.read(settings);
+        warnOfEnd();
+    }
+
+    public LoadedKeys current() {
+        return current;
+    }
+
+    /** Checks for new keys. Returns empty if there are no usable new keys. */
+    public Optional<LoadedKeys> look(TlsSettings now) {
+        Stamp stamp = Stamp.of(now);
+        if (stamp.equals(seen)) {
+            return Optional.empty();
+        }
+        try {
+            LoadedKeys read = LoadedKeys.read(now);
+            CertificateChange.check(
+                    current.identities().get(0).certificate(),
+                    read.identities().get(0).certificate(),
+                    now);
+            seen = stamp;
+            if (read.equals(current)) {
+                return Optional.empty();
+            }
+            current = read;
+            log.info("{}: reloaded the certificate or the trusted CAs for new connections", port);
+            warnOfEnd();
+            return Optional.of(read);
+        } catch (UnusableKeysException unusable) {
+            if (!stamp.equals(refused)) {
+                log.error(
+                        "{}: failed to reload the changed TLS keys, keeping the previous ones: {}",
+                        port,
+                        unusable.getMessage());
+            }
+            refused = stamp;
+            return Optional.empty();
+        }
+    }
+
+    private void warnOfEnd() {
+        for (Identity identity : current.identities()) {
+            Instant end = identity.certificate().getNotAfter().toInstant();
+            Duration left = Duration.between(Instant.ofEpochMilli(clock.nowMs()), end);
+            if (left.isNegative()) {
+                log.error(
+                        "{}: the certificate of {} expired on {}, and clients will reject it. Replace the certificate.",
+                        port,
+                        Identity.subject(identity.certificate()),
+                        end);
+            } else if (left.compareTo(SOON) < 0) {
+                log.warn(
+                        "{}: the certificate of {} expires on {}, in {} days",
+                        port,
+                        Identity.subject(identity.certificate()),
+                        end,
+                        left.toDays());
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.millrace.security.token;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Schedules JWKS refreshes: periodically, soon after a failure, and immediately (but rate-limited) when a token has an
+ * unknown key. Pure; used by one thread at a time. Times are monotonic.
+ */
+public final class JwksRefreshSchedule {
+    /**
+     * The minimum interval between refreshes for unknown keys, of which unauthenticated clients can send any number.
+     * Shorter than the time that authentication waits for a new key.
+     */
+    private static final long UNKNOWN_GAP_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private static final int MAX_DOUBLINGS = 30;
+
+    private final long refreshNanos;
+    private final long retryNanos;
+    private final long maxRetryNanos;
+    private long dueNanos;
+    private int failures;
+    /** Whether a refresh has been requested but has not started. */
+    private boolean wanted;
+    /** The earliest time at which an unknown key may trigger another refresh. */
+    private long freeNanos;
+
+    /** Creates a schedule whose first refresh is due immediately. */
+    public JwksRefreshSchedule(long refreshMs, long retryMs, long maxRetryMs, long nowNanos) {
+        this.refreshNanos = TimeUnit.MILLISECONDS.toNanos(refreshMs);
+        this.retryNanos = TimeUnit.MILLISECONDS.toNanos(retryMs);
+        this.maxRetryNanos = TimeUnit.MILLISECONDS.toNanos(maxRetryMs);
+        this.dueNanos = nowNanos;
+        this.freeNanos = nowNanos;
+    }
+
+    /** Returns the milliseconds until the next refresh, or 0 if it is due. */
+    public long waitMs(long nowNanos) {
+        long left = Math.max(0, dueNanos - nowNanos);
+        return TimeUnit.NANOSECONDS.toMillis(left + TimeUnit.MILLISECONDS.toNanos(1) - 1);
+    }
+
+    /** Requests a refresh because a token has an unknown key. */
+    public void want(long nowNanos) {
+        long earliest = Math.max(0, freeNanos - nowNanos);
+        if (earliest < dueNanos - nowNanos) {
+            dueNanos = nowNanos + earliest;
+            wanted = true;
+        }
+    }
+
+    /** Records the start of a refresh. */
+    public void began(long nowNanos) {
+        if (wanted) {
+            freeNanos = nowNanos + UNKNOWN_GAP_NANOS;
+            wanted = false;
+        }
+    }
+
+    public void succeeded(long nowNanos) {
+        failures = 0;
+        dueNanos = nowNanos + refreshNanos;
+    }
+
+    public void failed(long nowNanos) {
+        long doubled = retryNanos << Math.min(failures, MAX_DOUBLINGS);
+        boolean overflown = doubled >> Math.min(failures, MAX_DOUBLINGS) != retryNanos;
+        dueNanos = nowNanos + (overflown ? maxRetryNanos : Math.min(doubled, maxRetryNanos));
+        failures++;
+    }
+}

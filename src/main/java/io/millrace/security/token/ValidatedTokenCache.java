@@ -1,0 +1,57 @@
+package io.millrace.security.token;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.millrace.common.Clock;
+import io.millrace.common.Secret;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A cache of recently validated tokens. Clients send the same token with every request, and verifying a signature takes
+ * a millisecond. Stores only token hashes. Thread-safe. Bounded: cleared when full.
+ */
+public final class ValidatedTokenCache {
+    private static final int MAX_TOKENS = 10_000;
+
+    private final Clock clock;
+    private final Map<String, Known> tokens = new ConcurrentHashMap<>();
+
+    /** A token's owner and the key set that validated the token. */
+    private record Known(TokenOwner owner, KeySet keys) {}
+
+    public ValidatedTokenCache(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Returns the token's owner, or empty if the token is not cached as valid for this key set. */
+    public Optional<TokenOwner> owner(Secret token, KeySet keys) {
+        Known known = tokens.get(hash(token));
+        return known != null
+                        && known.keys().equals(keys)
+                        && clock.nowMs() < known.owner().endMs()
+                ? Optional.of(known.owner())
+                : Optional.empty();
+    }
+
+    public void add(Secret token, TokenOwner owner, KeySet keys) {
+        if (tokens.size() >= MAX_TOKENS) {
+            tokens.clear();
+        }
+        tokens.put(hash(token), new Known(owner, keys));
+    }
+
+    private static String hash(Secret token) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256")
+                            .digest(token.reveal().getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("this JDK does not support SHA-256", impossible);
+        }
+    }
+}

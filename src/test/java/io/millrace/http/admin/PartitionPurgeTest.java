@@ -1,0 +1,59 @@
+package io.millrace.http.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.EpochEnd;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TimestampOffset;
+import io.millrace.common.TopicId;
+import io.millrace.service.data.OffsetService;
+import io.millrace.service.data.PartitionRef;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import org.junit.jupiter.api.Test;
+
+class PartitionPurgeTest {
+    private static final PartitionRef PLACE = new PartitionRef(new TopicId(1, 2), "orders", 0, -1);
+
+    /** A partition whose deletions reach this node and not all others in time. */
+    private static final class SlowFollowers implements OffsetService {
+        private long start = 100;
+
+        @Override
+        public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
+            long offset = query instanceof OffsetQuery.Earliest ? start : 5_100;
+            return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, offset, 0)));
+        }
+
+        @Override
+        public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
+            start = 5_100;
+            return Future.succeededFuture(Outcome.refused(OperationError.Reason.TIMED_OUT, "not on every replica"));
+        }
+    }
+
+    @Test
+    void countsWhatIsGoneAlthoughNotAllConfirmedIt() {
+        JsonObject emptied =
+                new PartitionPurge(new SlowFollowers()).empty(PLACE, false).result();
+
+        assertThat(emptied.getLong("records")).isEqualTo(5_000);
+        assertThat(emptied.getString("message")).contains("not on every replica");
+    }
+
+    @Test
+    void deletesNothingInAPlan() {
+        SlowFollowers offsets = new SlowFollowers();
+
+        JsonObject plan = new PartitionPurge(offsets).empty(PLACE, true).result();
+
+        assertThat(plan.getLong("records")).isEqualTo(5_000);
+        assertThat(offsets.start).isEqualTo(100);
+    }
+}

@@ -1,0 +1,36 @@
+package io.millrace.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.storage.RetentionHold.Span;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TableRetentionHoldTest {
+    private static final Span FIRST = new Span(0, 10);
+    private static final Span SECOND = new Span(10, 20);
+
+    private final TableRetentionHold hold = new TableRetentionHold();
+
+    @Test
+    void keepsWhatTheTableHasNot() {
+        assertThat(hold.release(List.of(FIRST, SECOND), 0, 1_000, 5)).isZero();
+        assertThat(hold.release(List.of(FIRST, SECOND), 19, 1_000, 5)).isEqualTo(1);
+        assertThat(hold.release(List.of(FIRST, SECOND), 20, 1_000, 5)).isEqualTo(2);
+    }
+
+    @Test
+    void keepsEachSegmentForItsOwnTime() {
+        hold.release(List.of(FIRST), 0, 1_000, 0);
+        hold.release(List.of(FIRST, SECOND), 0, 1_000, 400);
+
+        assertThat(hold.release(List.of(FIRST, SECOND), 0, 1_000, 999)).isZero();
+        assertThat(hold.release(List.of(FIRST, SECOND), 0, 1_000, 1_000)).isEqualTo(1);
+        assertThat(hold.release(List.of(FIRST, SECOND), 0, 1_000, 1_400)).isEqualTo(2);
+    }
+
+    @Test
+    void keepsNothingWhereNobodyWaits() {
+        assertThat(hold.release(List.of(FIRST, SECOND), 0, 0, 5)).isEqualTo(2);
+    }
+}

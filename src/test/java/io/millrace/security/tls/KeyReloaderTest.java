@@ -1,0 +1,69 @@
+package io.millrace.security.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.SystemClock;
+import io.millrace.config.BrokerConfig;
+import io.millrace.config.Listener;
+import io.millrace.security.keys.CertificateAuthority;
+import io.millrace.security.keys.Identity;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class KeyReloaderTest {
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    private final CertificateAuthority authority = CertificateAuthority.create("authority", Instant.now(), YEAR);
+    private final Path file;
+
+    KeyReloaderTest(@TempDir Path directory) {
+        this.file = directory.resolve("node.pem");
+    }
+
+    @Test
+    void takesNewKeysOnceAndOnlyWhenTheyFit() throws Exception {
+        Identity first = write("node", "a.example");
+        KeyReloader keys = new KeyReloader("port", settings(false), SystemClock.INSTANCE);
+        assertThat(keys.current().identities()).containsExactly(first);
+        assertThat(keys.look(settings(false))).isEmpty();
+
+        Identity second = write("node", "a.example", "b.example");
+
+        assertThat(keys.look(settings(false)).orElseThrow().identities()).containsExactly(second);
+        assertThat(keys.look(settings(false))).isEmpty();
+        put(first.certificatesPem() + second.keyPem());
+        assertThat(keys.look(settings(false))).as("a pair that does not fit").isEmpty();
+        write("other", "a.example", "b.example");
+        assertThat(keys.look(settings(false))).as("another subject").isEmpty();
+        write("node", "a.example");
+        assertThat(keys.look(settings(false))).as("a name less").isEmpty();
+        assertThat(keys.current().identities()).containsExactly(second);
+        assertThat(keys.look(settings(true))).as("all changes are allowed").isPresent();
+    }
+
+    private Identity write(String name, String... addresses) throws Exception {
+        Identity identity = authority.issue(name, List.of(addresses), Instant.now(), YEAR);
+        put(identity.keyPem() + identity.certificatesPem());
+        return identity;
+    }
+
+    /** As tools do that renew certificates: another file under the same name. */
+    private void put(String pem) throws Exception {
+        Path fresh = Files.writeString(file.resolveSibling("fresh"), pem);
+        Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private TlsSettings settings(boolean anyChange) {
+        BrokerConfig config = BrokerConfig.defaults()
+                .with("ssl.keystore.location", file.toString())
+                .with("ssl.allow.dn.changes", Boolean.toString(anyChange))
+                .with("ssl.allow.san.changes", Boolean.toString(anyChange));
+        return TlsSettings.of(config.of(new Listener("SSL", "", 0)), false);
+    }
+}
