@@ -54,11 +54,16 @@ record DivergenceFinder(
                         .PATIENCE); // Discovers the leaders; without their epochs the consumer would skip validation.
         partitions.forEach(partition -> here.seek(partition, 0));
         Map<TopicPartition, ListOffsetsResultInfo> settled = ends(partitions, IsolationLevel.READ_COMMITTED);
+        Map<TopicPartition, Long> starts = here.beginningOffsets(partitions, FailbackReplicator.PATIENCE);
         Set<TopicPartition> unclear = new HashSet<>();
         for (Map.Entry<TopicPartition, ListOffsetsResultInfo> found : ends.entrySet()) {
             TopicPartition partition = found.getKey();
             long end = found.getValue().offset();
             long shared = shared(partition, found.getValue(), unclear);
+            if (shared > 0 && shared == starts.getOrDefault(partition, 0L)) {
+                unclear.add(
+                        partition); // Deleting records moves the end of their leader epoch up to the log start offset.
+            }
             OffsetAndMetadata known = before.get(partition);
             OffsetAndMetadata next = known != null
                             && (unclear.contains(partition)
