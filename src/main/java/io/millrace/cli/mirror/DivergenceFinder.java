@@ -60,7 +60,8 @@ record DivergenceFinder(
             TopicPartition partition = found.getKey();
             long end = found.getValue().offset();
             long shared = shared(partition, found.getValue(), unclear);
-            if (shared > 0 && shared == starts.getOrDefault(partition, 0L)) {
+            long start = starts.getOrDefault(partition, 0L);
+            if (start > 0 && shared <= start) {
                 unclear.add(
                         partition); // Deleting records moves the end of their leader epoch up to the log start offset.
             }

@@ -35,6 +35,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailbackReplicatorTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
@@ -145,32 +147,33 @@ class FailbackReplicatorTest {
         }
     }
 
-    @Test
-    void goesOnBehindRecordsThatWereDeletedHereBeforeTheyWentBack() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {13, 18})
+    void skipsRecordsThatWereDeletedHereAndRepeatsNoneInALaterRun(int logStart) throws Exception {
         try (HttpNode old = HttpNode.start(dir.resolve("old"));
                 HttpNode here = HttpNode.start(dir.resolve("here"));
                 Admin admin = Clients.admin(here.bootstrap())) {
             leadOver(old, here);
             here.http().produceNumbers("orders", 10, 20);
-            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(13)))
+            admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(logStart)))
                     .all()
                     .get();
 
             try (FailbackReplicator back = wayBack(old, here)) {
                 writeAll(back);
-                assertThat(back.deleted()).isEqualTo(3);
+                assertThat(back.deleted()).isEqualTo(logStart - 10);
             }
             try (FailbackReplicator later = wayBack(old, here)) {
                 writeAll(later);
                 assertThat(later.deleted())
                         .as("a later run reports the same loss")
-                        .isEqualTo(3);
+                        .isEqualTo(logStart - 10);
             }
 
             assertThat(CommittedReader.read(old.bootstrap(), "orders", 1))
                     .containsExactly(Stream.concat(
                                     IntStream.range(0, 10).boxed(),
-                                    IntStream.range(13, 20).boxed())
+                                    IntStream.range(logStart, 20).boxed())
                             .map(String::valueOf)
                             .toArray(String[]::new));
         }
