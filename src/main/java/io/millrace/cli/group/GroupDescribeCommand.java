@@ -113,7 +113,12 @@ final class GroupDescribeCommand implements Callable<Integer> {
             console.line("Total lag: unknown, at least " + DisplayFormat.count(total, "record")
                     + ". No leader responded for " + DisplayFormat.count(unknown, "partition") + ".");
         } else if (lag) {
-            console.line("Total lag: " + DisplayFormat.count(total, "record"));
+            int uncommitted = partitions.size() - committed.size();
+            console.line("Total lag: " + DisplayFormat.count(total, "record")
+                    + (uncommitted > 0
+                            ? ", not counting " + DisplayFormat.count(uncommitted, "partition")
+                                    + " without a committed offset"
+                            : ""));
         }
         return unknown == 0;
     }

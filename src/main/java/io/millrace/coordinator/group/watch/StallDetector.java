@@ -29,7 +29,8 @@ final class StallDetector {
             hash = 1_000_003 * hash + partition.committed().orElse(-1L);
             unknown |= partition.committed().isPresent() && partition.lag().isEmpty();
         }
-        long lag = look.lag();
+        boolean hasCommitted = look.sinceCommitMs().isPresent();
+        long lag = hasCommitted ? look.lag() : assignedRecords(look);
         if (hash != offsetsHash || look.view().members().isEmpty() || (lag == 0 && !unknown)) {
             stalledSinceMs = NEVER;
         }
@@ -40,11 +41,22 @@ final class StallDetector {
         if (stalledSinceMs == NEVER || nowMs - stalledSinceMs < stalledMs) {
             return new GroupFinding(Kind.STANDSTILL, Level.GOOD, "Group " + look.groupId() + " is not stalled.");
         }
+        String cause = hasCommitted
+                ? "its lag is " + Amounts.count(lag, "record") + " and its committed offsets have not advanced for "
+                : "its partitions hold " + Amounts.count(lag, "record") + " and it has committed no offset for ";
         return new GroupFinding(
                 Kind.STANDSTILL,
                 lag > 0 ? Level.BAD : Level.BETWEEN,
-                "Group " + look.groupId() + " is stalled: its lag is " + Amounts.count(lag, "record")
-                        + " and its committed offsets have not advanced for " + Amounts.duration(nowMs - stalledSinceMs)
+                "Group " + look.groupId() + " is stalled: " + cause + Amounts.duration(nowMs - stalledSinceMs)
                         + " (group.alert.stalled.ms). Check the logs of its consumers, and restart them if they are hung.");
+    }
+
+    /** A group that has never committed has no lag to measure, so the records of its assigned partitions count instead. */
+    private static long assignedRecords(GroupLag look) {
+        return look.partitions().stream()
+                .filter(partition -> look.hasLag() && partition.ownerId().isPresent())
+                .flatMap(partition -> partition.log().stream())
+                .mapToLong(log -> log.lastStableOffset() - log.logStartOffset())
+                .sum();
     }
 }
