@@ -14,14 +14,14 @@ export function InstancesDialog({ id, now, onDone, onClose }) {
   const [text, setText] = useState(String(now + 1));
   const wanted = Number(text);
   const ready = Number.isInteger(wanted) && wanted >= 1 && wanted <= MOST_INSTANCES;
-  return html`<${PlanDialog} title="Verticle instances of broker ${id}" action="Save" inputs=${[wanted]} ready=${ready}
+  return html`<${PlanDialog} title="Partition threads of broker ${id}" action="Save" inputs=${[wanted]} ready=${ready}
       run=${(dryRun) => put(path`/admin/brokers/${id}/instances`, { count: wanted }, { dry_run: dryRun })}
-      done="Broker ${id} now distributes its partitions across ${plural(wanted, 'instance')}." onDone=${onDone} onClose=${onClose}
+      done="Broker ${id} now distributes its partitions across ${plural(wanted, 'thread')}." onDone=${onDone} onClose=${onClose}
       plan=${(plan) => html`<p>${plan.count === plan.before
-        ? 'The broker already has this number of instances.'
-        : `${plural(plan.moving_partitions, 'partition')} will move between instances. Clients are not interrupted, and queued requests keep their order.`}</p>`}>
-    <${Field} label="Instances" kind="number" name="instances" min="1" max=${MOST_INSTANCES} value=${text} onInput=${setText} autofocus
-      hint="Currently ${count(now)}. Use one instance per CPU core that is available for appends." />
+        ? 'The broker already has this number of threads.'
+        : `${plural(plan.moving_partitions, 'partition')} will move between threads. Clients are not interrupted, and queued requests keep their order.`}</p>`}>
+    <${Field} label="Threads" kind="number" name="instances" min="1" max=${MOST_INSTANCES} value=${text} onInput=${setText} autofocus
+      hint="Currently ${count(now)}. Use one thread per CPU core that is available for appends." />
   <//>`;
 }
 

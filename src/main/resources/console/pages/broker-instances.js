@@ -15,19 +15,19 @@ const Share = ({ share }) => html`<span class="meter" aria-hidden="true"><i styl
 export function Instances({ id }) {
   const [changing, setChanging] = useState(false);
   const load = useLoad((signal) => get(path`/admin/brokers/${id}/instances`, {}, signal), [id], { everyMs: 3_000 });
-  return html`<${Loaded} from=${load} what="Loading instances">${(answer) => {
+  return html`<${Loaded} from=${load} what="Loading partition threads">${(answer) => {
     const most = Math.max(1, ...answer.instances.map(({ partitions }) => partitions));
     const columns = [
-      { key: 'instance', title: 'Instance', number: true, width: '100px', cell: ({ instance }) => instance },
+      { key: 'instance', title: 'Thread', number: true, width: '100px', cell: ({ instance }) => instance },
       { key: 'partitions', title: 'Partitions', number: true, width: '120px', cell: ({ partitions }) => count(partitions) },
       { key: 'share', title: 'Distribution', cell: ({ partitions }) => html`<${Share} share=${partitions / most} />` },
     ];
     const waiting = answer.queued_commands ? `${plural(answer.queued_commands, 'append')} (${bytes(answer.queued_bytes)}) queued` : 'No appends are queued';
     return html`
-      <${Panel} title=${`${plural(answer.count, 'instance')} of the partition verticle`}
+      <${Panel} title=${plural(answer.count, 'partition thread')}
         actions=${html`<${ChangeButton} needs=${{ cluster: 'ALTER' }} onClick=${() => setChanging(true)}>Change count<//>`}>
-        <${Table} bare label="Verticle instances" columns=${columns} rows=${answer.instances} rowKey=${({ instance }) => instance} /><//>
-      <p class="note">${waiting}. Each instance runs on its own thread and is the only owner of its partitions. Partitions move between instances without interrupting clients.</p>
+        <${Table} bare label="Partition threads" columns=${columns} rows=${answer.instances} rowKey=${({ instance }) => instance} /><//>
+      <p class="note">${waiting}. Each partition is owned by one thread. Partitions move between threads without interrupting clients.</p>
       ${changing && html`<${InstancesDialog} id=${id} now=${answer.count} onClose=${() => setChanging(false)} onDone=${load.reload} />`}`;
   }}<//>`;
 }

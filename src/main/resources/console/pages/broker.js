@@ -17,7 +17,7 @@ import { brokerHref, brokerLink } from './links.js';
 import { BrokerTraffic } from './overview-traffic.js';
 import { Trouble, Unready } from './broker-trouble.js';
 
-/** One broker: its load, verticle instances, log directories and configuration, and the drain action. */
+/** One broker: its load, partition threads, log directories and configuration, and the drain action. */
 export default function BrokerPage({ params: { broker: id } }) {
   const [{ tab: asked }] = useQuery();
   const tab = partOf(asked, ['load', 'instances', 'log-dirs', 'settings']);
@@ -45,7 +45,7 @@ export default function BrokerPage({ params: { broker: id } }) {
     </dl>
     ${!away && html`
       <${Tabs} current=${tab} href=${(each) => brokerHref(id) + (each === 'load' ? '' : `?tab=${each}`)}
-        tabs=${[['load', 'Load'], ['instances', 'Verticle instances'], ['log-dirs', 'Log directories'], ['settings', 'Configuration']]} />
+        tabs=${[['load', 'Load'], ['instances', 'Partition threads'], ['log-dirs', 'Log directories'], ['settings', 'Configuration']]} />
       ${tab === 'load' && html`<${BrokerTraffic} broker=${broker.id} />`}
       ${tab === 'instances' && html`<${Instances} id=${id} />`}
       ${tab === 'log-dirs' && html`<${LogDirs} id=${id} />`}

@@ -25,7 +25,7 @@ const COLUMNS = [
   { key: 'state', title: 'State', spare: true, width: '190px', cell: ({ state }) => html`<${GroupState} state=${state} />` },
   { key: 'protocol', title: 'Protocol', spare: true, width: '150px', about: 'The group protocol that assigns partitions to members', cell: protocol },
   { key: 'members', title: 'Members', spare: true, number: true, sortable: true, width: '110px', cell: ({ members }) => orUnknown(count, members) },
-  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '96px', about: 'Records that have not been consumed yet', cell: ({ lag }) => orUnknown(count, lag) },
+  { key: 'lag', title: 'Lag', number: true, sortable: true, width: '96px', about: 'Records not yet consumed', cell: ({ lag }) => orUnknown(count, lag) },
   { key: 'lag_ms', title: 'Time lag', number: true, sortable: true, width: '112px', about: 'Age of the oldest unconsumed record', cell: ({ lag, lag_ms: ms }) => (lag === 0 ? '–' : orUnknown(duration, ms)) },
 ];
 

@@ -13,7 +13,7 @@ const COLUMNS = [
   { key: 'type', title: 'Protocol', width: '120px', cell: ({ type }) => type },
   { key: 'members', title: 'Members', number: true, width: '110px', cell: ({ members }) => count(members) },
   { key: 'lag', title: 'Lag', number: true, width: '130px', about: 'Records not yet consumed', cell: ({ lag }) => orUnknown(count, lag) },
-  { key: 'behind', title: 'Time lag', number: true, width: '130px', about: 'Age of the oldest record not yet consumed', cell: ({ lag_ms: ms }) => orUnknown(duration, ms) },
+  { key: 'behind', title: 'Time lag', number: true, width: '130px', about: 'Age of the oldest unconsumed record', cell: ({ lag_ms: ms }) => orUnknown(duration, ms) },
 ];
 
 /** The groups that consume a topic, with their lag. */

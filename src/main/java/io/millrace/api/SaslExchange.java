@@ -28,7 +28,8 @@ public interface SaslExchange {
             return Future.succeededFuture(new SaslAuthenticateResponseData()
                     .setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
                     .setErrorMessage("Listener " + context.listener()
-                            + " does not use SASL authentication. Connect with security.protocol=PLAINTEXT."));
+                            + " does not use SASL authentication. Connect with security.protocol=SSL if it uses TLS,"
+                            + " or PLAINTEXT otherwise."));
         }
     };
 

@@ -79,10 +79,13 @@ record OcsfJson(int nodeId, String version) {
     /** Returns a human-readable summary. */
     private static String message(AuditEvent event) {
         AuditAction auditAction = event.deed();
+        Activity activity = auditAction.api().activity();
+        if (activity.eventClass() == EventClass.APPLICATION_LIFECYCLE) {
+            return "Broker " + auditAction.name() + (activity == Activity.NODE_STARTED ? " started" : " stopped");
+        }
         String who = event.who().caller().principal();
-        String what = auditAction.api().activity().eventClass() == EventClass.AUTHENTICATION
-                ? auditAction.api().activity().title() + " with "
-                        + auditAction.api().name()
+        String what = activity.eventClass() == EventClass.AUTHENTICATION
+                ? activity.title() + " with " + auditAction.api().name()
                 : auditAction.api().name()
                         + (auditAction.name().isEmpty()
                                 ? ""

@@ -57,11 +57,19 @@ public final class ConfigPage {
                 key.defaultValue()
                         .filter(value -> !value.isEmpty())
                         .ifPresent(value -> text.append('`').append(value).append("` "));
-                text.append("| ").append(key.type().name().toLowerCase(Locale.ROOT));
-                text.append(key.allowed().isEmpty() ? "" : ", " + cell(key.allowed()));
+                text.append("| ").append(cell(typeAndValidValues(key)));
                 text.append(" | ").append(cell(key.documentation())).append(" |\n");
             }
         }
+    }
+
+    private static String typeAndValidValues(ConfigKey key) {
+        String type = key.type().name().toLowerCase(Locale.ROOT);
+        String allowed = key.allowed();
+        if (allowed.startsWith("a " + type + " of ")) {
+            return allowed.substring("a ".length());
+        }
+        return allowed.isEmpty() ? type : type + ": " + allowed;
     }
 
     private static String cell(String sentence) {

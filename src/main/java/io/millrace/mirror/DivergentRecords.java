@@ -3,6 +3,7 @@ package io.millrace.mirror;
 import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.text.Amounts;
 import io.millrace.mirror.compare.OffsetRange;
 import io.millrace.service.group.LogViews;
 import io.vertx.core.Future;
@@ -46,9 +47,10 @@ final class DivergentRecords {
         return logs.ends(List.copyOf(terms.keySet())).compose(ends -> {
             if (ends.size() < terms.size()) {
                 return Future.failedFuture(new MirrorSourceException(
-                        ("Cannot count the records to truncate, because %d partitions have no available leader on this"
-                                        + " cluster. Try again when they have a leader.")
-                                .formatted(terms.size() - ends.size())));
+                        ("Cannot count the records to truncate, because %s no available leader on this"
+                                        + " cluster. Try again when every partition has a leader.")
+                                .formatted(Amounts.count(
+                                        terms.size() - ends.size(), "partition has", "partitions have"))));
             }
             Map<TopicPartition, LogEndAndEpoch> tips = new HashMap<>();
             terms.forEach((partition, term) ->

@@ -2,6 +2,7 @@ package io.millrace.mirror;
 
 import io.millrace.common.Clock;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.text.Amounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,8 @@ public final class LinkHealth {
         }
         List<String> named = new ArrayList<>(errors.subList(0, Math.min(MAX_NAMED, errors.size())));
         if (errors.size() > MAX_NAMED) {
-            named.add("Committed offsets of %d more groups are not mirrored.".formatted(errors.size() - MAX_NAMED));
+            named.add("Committed offsets of %s are not mirrored."
+                    .formatted(Amounts.count(errors.size() - MAX_NAMED, "more group")));
         }
         offsetErrors = List.copyOf(named);
         return !before.equals(named);
@@ -71,8 +73,8 @@ public final class LinkHealth {
 
     /** The error message for records that only the source has. */
     public static String describeLeftBehind(String subject, long offsets) {
-        return ("%s has up to %d records at the source that were written or committed after mirroring stopped. Stop the producers that still write there,"
-                        + " and copy or discard those records.")
-                .formatted(subject, offsets);
+        return ("%s has up to %s at the source, written or committed after mirroring stopped. Stop the producers"
+                        + " that still write there, and copy or discard those records.")
+                .formatted(subject, Amounts.count(offsets, "record"));
     }
 }

@@ -7,6 +7,7 @@ import io.millrace.cluster.MirrorTopic;
 import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.MirrorConfigSync;
 import io.millrace.cluster.controller.SourceTopic;
+import io.millrace.common.text.Amounts;
 import io.millrace.mirror.MirrorSource.FoundTopic;
 import io.millrace.mirror.compare.Comparisons;
 import io.millrace.mirror.compare.Comparisons.Direction;
@@ -175,9 +176,9 @@ final class MetadataVerifier {
                     ? List.of()
                     : List.of(Difference.warning(
                             Check.ACLS,
-                            ("%d ACLs of the source do not exist here. To mirror them, run: millrace mirror update %s"
+                            ("This cluster is missing %s of the source. To mirror them, run: millrace mirror update %s"
                                             + " --with-acls")
-                                    .formatted(missing, link.name())));
+                                    .formatted(Amounts.count(missing, "ACL"), link.name())));
         });
         return synced
                 ? MirrorVerifier.orUnknown(Check.ACLS, compared)

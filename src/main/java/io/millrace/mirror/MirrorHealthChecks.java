@@ -1,5 +1,6 @@
 package io.millrace.mirror;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.mirror.OpenLinks.OpenLink;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,17 +57,17 @@ public final class MirrorHealthChecks {
                     .ifPresent(next -> found.add(new Finding(
                             "mirror_overtaken",
                             link,
-                            next.topicPartition() + " lags by " + next.missing()
-                                    + " records, and retention at the source is about to delete the oldest of them.")));
+                            next.topicPartition() + " lags by " + Amounts.count(next.missing(), "record")
+                                    + ", and retention at the source is about to delete the oldest of them.")));
             if (!behind.isEmpty()) {
                 found.add(new Finding(
                         "mirror_behind",
                         link,
-                        ("%d partitions of link %s are lagging, and %s has the highest time lag. A failover now would"
+                        ("Link %s is lagging on %s, and %s has the highest time lag. A failover now would"
                                         + " lose up to %d s of writes.")
                                 .formatted(
-                                        behind.size(),
                                         link,
+                                        Amounts.count(behind.size(), "partition"),
                                         behind.get(0).topicPartition(),
                                         behind.get(0).behindMs() / 1_000)));
             }
@@ -81,8 +82,8 @@ public final class MirrorHealthChecks {
             String topic = leftBehind.firstKey();
             String others = leftBehind.size() == 1
                     ? ""
-                    : " %d more topics are affected. Run 'millrace mirror verify %s' for details."
-                            .formatted(leftBehind.size() - 1, link);
+                    : " This also affects %s. Run 'millrace mirror verify %s' for details."
+                            .formatted(Amounts.count(leftBehind.size() - 1, "other topic"), link);
             found.add(new Finding(
                     "mirror_records_left_behind",
                     link,
@@ -103,7 +104,9 @@ public final class MirrorHealthChecks {
         return stalled.size() == 1
                 ? sentence
                 : sentence
-                        + " %d more partitions are stalled. Run 'millrace mirror describe %s' for details."
-                                .formatted(stalled.size() - 1, link);
+                        + " %s stalled. Run 'millrace mirror describe %s' for details."
+                                .formatted(
+                                        Amounts.count(stalled.size() - 1, "more partition is", "more partitions are"),
+                                        link);
     }
 }

@@ -15,6 +15,7 @@ import io.millrace.cluster.controller.Decision;
 import io.millrace.cluster.journal.StandaloneClusterStore;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.text.Amounts;
 import io.millrace.config.BrokerConfig;
 import io.millrace.record.CorruptRecordException;
 import io.millrace.storage.directory.DirectoryContents;
@@ -134,9 +135,9 @@ final class KafkaDirectories {
             throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
         }
         log.info(
-                "Imported Kafka's metadata from {}: {} topics and all configs",
+                "Imported Kafka's metadata from {}: {} and all configs",
                 metadataLog.get().directory(),
-                theirs.topics().size());
+                Amounts.count(theirs.topics().size(), "topic"));
         List<String> idle = UnusedKafkaMetadata.names(
                 decision.reply().records(),
                 decision.changes(),

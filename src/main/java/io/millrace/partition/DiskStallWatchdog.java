@@ -2,6 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.StallCounter;
+import io.millrace.common.text.Amounts;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.Map;
@@ -97,10 +98,10 @@ final class DiskStallWatchdog {
                 .collect(Collectors.toSet());
         if (isFirst) {
             log.warn(
-                    "Disk I/O has been stalled for {} s without an error. Resigning leadership of {} partitions."
+                    "Disk I/O has been stalled for {} s without an error. Resigning leadership of {}."
                             + " Check the disks in log.dirs, and the kernel log for hung I/O",
                     patienceMs / 1_000,
-                    led.size());
+                    Amounts.count(led.size(), "partition"));
         }
         verticles.giveWay(led);
     }

@@ -1,5 +1,6 @@
 package io.millrace.partition;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.partition.flush.Flusher;
 import io.vertx.core.AsyncResult;
 import java.util.LinkedHashSet;
@@ -50,8 +51,8 @@ final class LogStartCheckpointer {
             begin();
         } else if (!(done.cause() instanceof RejectedExecutionException)) {
             log.warn(
-                    "Failed to checkpoint the log start offsets of {} partitions, will retry: {}",
-                    written.size(),
+                    "Failed to checkpoint the log start offsets of {}, will retry: {}",
+                    Amounts.count(written.size(), "partition"),
                     done.cause().toString());
             moved.addAll(written);
             failed = true;

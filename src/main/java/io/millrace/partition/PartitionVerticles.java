@@ -4,6 +4,7 @@ import io.millrace.cluster.TieredPartitionId;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
+import io.millrace.common.text.Amounts;
 import io.millrace.config.BrokerConfig;
 import io.millrace.metrics.FlushMeter;
 import io.millrace.partition.flush.Flusher;
@@ -302,7 +303,10 @@ public final class PartitionVerticles {
                         control,
                         ownerOf(hosted.topicId(), hosted.topicPartition().partition())))
                 .toList();
-        log.info("Resized to {} partition instances, moving {} partitions", count(), moves.size());
+        log.info(
+                "Resized to {}, moving {}",
+                Amounts.count(count(), "partition thread"),
+                Amounts.count(moves.size(), "partition"));
         return Future.join(moves).mapEmpty();
     }
 

@@ -6,6 +6,7 @@ import io.millrace.cluster.controller.IsrProposal;
 import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
+import io.millrace.common.text.Amounts;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,8 +104,8 @@ public final class LeaderState {
         }
         return Optional.of(new OperationError(
                 OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                "the records were written, but the ISR has shrunk to " + inSync.count()
-                        + " replicas and min.insync.replicas is " + required
+                "the records were written, but the ISR has shrunk to " + Amounts.count(inSync.count(), "replica")
+                        + " and min.insync.replicas is " + required
                         + "; the records are lost if those replicas fail, so retry the request"));
     }
 

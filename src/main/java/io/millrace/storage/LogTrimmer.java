@@ -1,6 +1,7 @@
 package io.millrace.storage;
 
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.text.Amounts;
 import io.millrace.storage.file.DiskSpaceReserve;
 import io.millrace.storage.segment.LogSegment;
 import io.millrace.storage.segment.Retention;
@@ -99,9 +100,9 @@ final class LogTrimmer {
                 state.config().tier().enabled()
                         ? "{}: deleting {} local segments; the local log start offset is now {}, and older records"
                                 + " remain in remote storage"
-                        : "{}: deleting {} segments due to retention; the log start offset is now {}",
+                        : "{}: deleting {} due to retention; the log start offset is now {}",
                 state.topicPartition(),
-                count,
+                Amounts.count(count, "segment"),
                 newStart);
         for (LogSegment segment : segments.subList(0, count)) {
             retire(segment);

@@ -1,6 +1,7 @@
 package io.millrace.storage;
 
 import io.millrace.common.file.FileReplacement;
+import io.millrace.common.text.Amounts;
 import io.millrace.storage.file.LogFiles;
 import io.millrace.storage.producer.LastWrites;
 import io.millrace.storage.segment.LogSegment;
@@ -103,9 +104,9 @@ public final class SegmentSwap {
             source.close();
         }
         LOG.info(
-                "{}: compacted {} segments from offset {} into {} bytes",
+                "{}: compacted {} from offset {} into {} bytes",
                 state.topicPartition(),
-                sources.size(),
+                Amounts.count(sources.size(), "segment"),
                 segment.baseOffset(),
                 segment.records().sizeBytes());
         return true;

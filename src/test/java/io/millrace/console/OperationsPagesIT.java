@@ -154,13 +154,13 @@ class OperationsPagesIT {
 
         browser.open("/console/brokers");
         browser.press("Broker 1");
-        browser.press("Verticle instances");
-        browser.await("h2", "of the partition verticle");
+        browser.press("Partition threads");
+        browser.await("h2", "partition thread");
         browser.press("Change count");
         browser.type("dialog [name=instances]", Integer.toString(before + 1));
         browser.await("dialog .plan", "will move");
         browser.press("Save");
-        browser.await("h2", before + 1 + " instances");
+        browser.await("h2", before + 1 + " partition threads");
         browser.screenshot("broker-instances");
 
         browser.press("Log directories");

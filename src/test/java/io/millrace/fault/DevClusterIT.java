@@ -49,7 +49,10 @@ class DevClusterIT {
 
             assertThat(cluster.awaitExit(STOP_PATIENCE)).isZero();
             assertThat(cluster.stderr())
-                    .contains("node 1| Millrace stopped.", "node 2| Millrace stopped.", "node 3| Millrace stopped.");
+                    .contains(
+                            "broker 1| Millrace stopped.",
+                            "broker 2| Millrace stopped.",
+                            "broker 3| Millrace stopped.");
             assertThat(cluster.stderr()).as("no stack trace").doesNotContain("| \tat ");
             assertThat(cluster.stderr()).as("only this machine comes in").doesNotContain("OPEN");
         }
@@ -98,7 +101,9 @@ class DevClusterIT {
             assertThat(cluster.awaitExit(STOP_PATIENCE)).isEqualTo(1);
             assertThat(cluster.stderr())
                     .contains(
-                            "node 3| millrace: ", taken.getLocalPort() + " (port in use)", "a broker failed to start");
+                            "broker 3| millrace: ",
+                            taken.getLocalPort() + " (port in use)",
+                            "a broker failed to start");
         }
     }
 

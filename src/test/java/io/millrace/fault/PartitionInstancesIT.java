@@ -44,7 +44,7 @@ class PartitionInstancesIT {
                     Await.until("it is described", () -> described(admin).equals(Integer.toString(count)));
                     Await.until(
                             "partitions move",
-                            () -> node.story().contains("Resized to " + count + " partition instances"));
+                            () -> node.story().contains("Resized to " + count + " partition thread"));
                     flow(load);
                 }
                 load.stopAndCheck();

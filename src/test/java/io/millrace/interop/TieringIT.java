@@ -336,7 +336,7 @@ class TieringIT {
                 .containsEntry("disk_start_offset", 312);
         try (ChildProcess command = FatJarNode.run(node.logDir(), "topic", "storage", "shown", "--http", node.http())) {
             assertThat(command.awaitExit(Await.PATIENCE)).isZero();
-            assertThat(command.story()).contains("has 4.2 MB in 4 objects", "local start", "312");
+            assertThat(command.story()).contains("has 4.0 MB in remote storage (4 objects)", "local start", "312");
         }
     }
 

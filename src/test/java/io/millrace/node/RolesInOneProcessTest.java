@@ -43,7 +43,7 @@ class RolesInOneProcessTest {
     @Test
     void aRoleIsGivenExplainedTakenAwayAndDeleted() {
         assertThat(run("acl", "grant", "role:analyst", "read", "topic", "orders-*"))
-                .contains("Role:analyst may read topic orders-*.")
+                .contains("Role:analyst is allowed to read topic orders-*.")
                 .contains("no members yet", "millrace role grant analyst USER");
         assertThat(run("role", "grant", "analyst", "ann", "group:ops")).contains("Group:ops has the role analyst.");
 
@@ -52,12 +52,13 @@ class RolesInOneProcessTest {
         assertThat(run("role", "list")).containsPattern("analyst +1 +Group:ops, User:ann");
         assertThat(run("acl", "list", "ann")).isEqualToIgnoringNewLines("User:ann has the role analyst");
         assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1", "--group", "ops"))
-                .contains("Allowed: User:bob may read topic orders-1")
-                .contains("Role:analyst is allowed to READ topics with prefix orders-, and Group:ops has this role");
-        assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1")).contains("Denied: User:bob may not");
+                .contains("Allowed: User:bob is allowed to read topic orders-1")
+                .contains("Role:analyst is allowed to read topic orders-*, and Group:ops has this role");
+        assertThat(run("acl", "explain", "bob", "read", "topic", "orders-1"))
+                .contains("Denied: User:bob is not allowed to read");
 
         assertThat(run("role", "revoke", "role:analyst", "ann", "bob"))
-                .contains("Revoked: User:ann has the role analyst.")
+                .contains("Revoked role analyst from User:ann.")
                 .contains("User:bob did not have the role analyst.");
         assertThat(run("role", "delete", "analyst"))
                 .contains("1 member (Group:ops)", "1 ACL:")

@@ -92,12 +92,12 @@ final class AclExplainCommand implements Callable<Integer> {
 
     private void say(AuthorizationDecision authorizationDecision, ResourcePattern asked, Caller caller, Roles roles) {
         console.line((authorizationDecision.allowed() ? "Allowed: " : "Denied: ") + subject.principal()
-                + (authorizationDecision.allowed() ? " may " : " may not ") + AclSyntax.word(subject.operation()) + " "
+                + " " + AclSyntax.predicate(authorizationDecision.allowed(), subject.operation()) + " "
                 + AclSyntax.word(asked.resourceType()) + " " + asked.name() + " from " + host + ".");
         console.line(reason(authorizationDecision));
         authorizationDecision
                 .rules()
-                .forEach(rule -> console.line("  " + rule
+                .forEach(rule -> console.line("  " + AclSyntax.sentence(AclConversions.of(rule))
                         + roles.through(rule.principal(), caller)
                                 .map(member -> ", and " + member + " has this role")
                                 .orElse("")));

@@ -80,15 +80,23 @@ final class AclSyntax {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** For example {@code is allowed to read}. */
+    static String predicate(boolean allowed, AclOperation operation) {
+        if (operation == AclOperation.ALL) {
+            return (allowed ? "is allowed" : "is denied") + " all operations on";
+        }
+        return (allowed ? "is allowed to " : "is not allowed to ") + word(operation);
+    }
+
     /** Describes an ACL as a sentence. */
     static String sentence(AclBinding rule) {
         return RoleMember.of(AclConversions.of(rule)).map(RoleMember::toString).orElseGet(() -> permission(rule));
     }
 
     private static String permission(AclBinding rule) {
-        return rule.entry().principal()
-                + (rule.entry().permissionType() == AclPermissionType.ALLOW ? " may " : " may not ")
-                + word(rule.entry().operation()) + " " + word(rule.pattern().resourceType()) + " "
+        boolean allowed = rule.entry().permissionType() == AclPermissionType.ALLOW;
+        return rule.entry().principal() + " " + predicate(allowed, rule.entry().operation()) + " "
+                + word(rule.pattern().resourceType()) + " "
                 + name(rule.pattern())
                 + (rule.entry().host().equals("*")
                         ? ""

@@ -74,7 +74,7 @@ final class LoadMeter {
                 verb,
                 DisplayFormat.count(count, "record"),
                 count / seconds,
-                DisplayFormat.bytes(byteCount / seconds)));
+                DisplayFormat.decimalBytes(byteCount / seconds)));
         if (latencies.count() > 0) {
             line.append(", latency ms");
             append(line, "p50", latencies, 50);

@@ -47,6 +47,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
             paramLabel = "broker-id",
             required = true,
             split = "\\s*,\\s*",
+            splitSynopsisLabel = ",",
             description = "Comma-separated IDs of the brokers whose disks are permanently lost.")
     private Set<Integer> lost = new TreeSet<>();
 

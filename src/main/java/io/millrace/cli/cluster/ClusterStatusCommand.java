@@ -144,11 +144,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
     static String advice(int voters) {
         return voters % 2 == 1
                 ? ""
-                : ". %d brokers tolerate the loss of %d, the same as %s; %d brokers would tolerate the loss of %d"
+                : ". An odd number of brokers is recommended: %d brokers tolerate %s, and %d would tolerate %d"
                         .formatted(
                                 voters,
-                                voters / 2 - 1,
-                                DisplayFormat.count(voters - 1, "broker"),
+                                voters == 2 ? "no failures" : DisplayFormat.count(voters / 2 - 1, "failure"),
                                 voters + 1,
                                 voters / 2);
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
         name = "broker",
         aliases = "node",
         synopsisSubcommandLabel = "COMMAND",
-        description = "Drain or remove a broker, or set its number of partition instances.")
+        description = "Drain or remove a broker, or set its number of partition threads.")
 public final class NodeCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();

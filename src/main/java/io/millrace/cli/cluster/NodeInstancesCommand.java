@@ -37,7 +37,7 @@ final class NodeInstancesCommand implements Callable<Integer> {
     @Parameters(paramLabel = "broker-id", description = "Broker ID.")
     private int node;
 
-    @Option(names = "--set", paramLabel = "n", description = "New number of partition instances.")
+    @Option(names = "--set", paramLabel = "n", description = "New number of partition threads.")
     private Optional<Integer> count = Optional.empty();
 
     NodeInstancesCommand(Console console) {
@@ -56,7 +56,7 @@ final class NodeInstancesCommand implements Callable<Integer> {
                         .get();
             }
             console.say("Broker " + node + " uses "
-                    + DisplayFormat.count(instances(topics.admin(), resource), "partition instance") + ".");
+                    + DisplayFormat.count(instances(topics.admin(), resource), "partition thread") + ".");
         }
         return ExitCode.OK;
     }

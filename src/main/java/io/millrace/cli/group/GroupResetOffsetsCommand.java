@@ -61,7 +61,7 @@ final class GroupResetOffsetsCommand implements Callable<Integer> {
     @Option(
             names = "--by-duration",
             paramLabel = "duration",
-            description = "Reset to the offsets from this long ago, such as PT1H30M or P7D.")
+            description = "Reset to the offsets from this long ago, such as 90m, 7d or PT1H30M.")
     private Optional<Duration> byDuration = Optional.empty();
 
     @Option(

@@ -32,7 +32,7 @@ final class CutOverRunner {
         if (groups != null) {
             console.note(
                     groups == 0
-                            ? "Warning: no groups were found at the source, so consumers will start according to"
+                            ? "Warning: no groups are visible at the source, so consumers will start according to"
                                     + " auto.offset.reset. " + SourcePlan.UNSEEN_GROUPS
                             : "Checked the committed offsets of " + DisplayFormat.count(groups, "group")
                                     + " in the promoted topics.");

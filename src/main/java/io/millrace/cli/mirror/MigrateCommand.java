@@ -52,7 +52,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
     @Option(
             names = "--verify",
-            description = "Compare both clusters. Exits with 1 if anything differs or could not be compared.")
+            description = "Compare both clusters. Exits with code 1 if anything differs or could not be compared.")
     private boolean verify;
 
     @Mixin
@@ -83,8 +83,8 @@ public final class MigrateCommand implements Callable<Integer> {
             throw CommandFailure.usage("--cut-over, --undo and --verify are mutually exclusive.");
         }
         if (dryRun && (cutOver || undo)) {
-            throw CommandFailure.usage(
-                    "--dry-run only shows the plan of --from. To check a cut-over in advance, use --verify.");
+            throw CommandFailure.usage("--dry-run cannot be used with --cut-over or --undo."
+                    + " To check a cut-over in advance, use --verify.");
         }
         Set<Check> skipped = checks.skipped();
         LinkClient linkClient = new LinkClient(options.node());

@@ -8,6 +8,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
+import io.millrace.common.text.Amounts;
 import io.millrace.mirror.compare.Difference;
 import io.millrace.mirror.compare.Difference.Check;
 import java.io.IOException;
@@ -40,9 +41,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "back",
         description = {
-            "Replicate new records back to the source cluster, so that you can roll back a migration. For"
-                    + " example:",
-            "mirror back --to kafka:9092",
+            "Replicate new records back to the source cluster, so that you can roll back a migration.",
+            "  millrace mirror back --to kafka:9092",
             "Runs until it is interrupted. When restarted, it resumes where it stopped."
         })
 final class MirrorBackCommand implements Callable<Integer> {
@@ -218,7 +218,10 @@ final class MirrorBackCommand implements Callable<Integer> {
             List<Difference> unmoved = back.bringPositions(committed);
             long lost = back.deleted();
             console.note("Replicated " + DisplayFormat.count(written, "record") + " back, lag: " + back.missing() + "."
-                    + (lost == 0 ? "" : " " + lost + " offsets were deleted here before they were replicated."));
+                    + (lost == 0
+                            ? ""
+                            : " " + Amounts.count(lost, "offset was", "offsets were")
+                                    + " deleted here before being replicated."));
             if (!done) {
                 unmoved.forEach(difference -> console.note(difference.message()));
             } else if (isVerified(back, verifier, found, committed, unmoved, skipped)) {
@@ -255,7 +258,8 @@ final class MirrorBackCommand implements Callable<Integer> {
         long lost = back.deleted();
         if (lost > 0) {
             differences.add(Difference.different(
-                    Check.RECORDS, lost + " offsets were deleted here before they were replicated."));
+                    Check.RECORDS,
+                    Amounts.count(lost, "offset was", "offsets were") + " deleted here before being replicated."));
         }
         Verification.of(found.partitions().size(), differences, skipped)
                 .require(

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description = {
-            "Create a link that mirrors topics from another cluster. Prompts for confirmation. For example:",
-            "mirror create west --from kafka.west.example:9092 --topics 'orders*'",
+            "Create a link that mirrors topics from another cluster. Prompts for confirmation.",
+            "  millrace mirror create west --from kafka.west.example:9092 --topics 'orders*'",
             "Mirror topics have the same offsets as their source, and are read-only until they are promoted."
         })
 final class MirrorCreateCommand implements Callable<Integer> {

@@ -24,8 +24,10 @@ import picocli.CommandLine.Option;
         name = "failover",
         description = {
             "Make mirror topics writable with the records they have now. Use this when the source cluster is lost.",
-            "Shows the expected data loss and prompts for confirmation. Afterwards, reports what was left behind, or that this is unknown.",
-            "Exits with 0 if the topics are writable, even if data was lost. 'mirror verify' exits with 1 in that case."
+            "Shows the expected data loss and prompts for confirmation. After the failover, reports the records"
+                    + " that were not mirrored, if the source is reachable.",
+            "Exits with code 0 if the topics are writable, even if data was lost. 'mirror verify' exits"
+                    + " with code 1 in that case."
         })
 final class MirrorFailoverCommand implements Callable<Integer> {
     private final Console console;

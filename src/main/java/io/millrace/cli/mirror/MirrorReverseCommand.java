@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
         name = "reverse",
         description = {
             "After a failover, convert this cluster's topics to mirrors of the cluster that took over."
-                    + " Prompts for confirmation. For example:",
-            "mirror reverse west --from kafka.west.example:9092",
+                    + " Prompts for confirmation.",
+            "  millrace mirror reverse west --from kafka.west.example:9092",
             "Records that were never mirrored to the new source are truncated from the logs, and saved in"
                     + " files next to them.",
             "Later, run 'mirror promote --all' to fail back without data loss."

@@ -23,9 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "update",
         description = {
-            "Change the address, credentials, filters or throttle of a link. Options that you omit are"
-                    + " unchanged. For example:",
-            "mirror update west --throttle 20MB"
+            "Change the address, credentials, filters or throttle of a link. Options that you omit are unchanged.",
+            "  millrace mirror update west --throttle 20MB"
         })
 final class MirrorUpdateCommand implements Callable<Integer> {
     private final Console console;

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Compare this cluster with the source: topics, partitions, end offsets, checksums of the last records, configs, committed offsets and ACLs.",
             "For promoted topics, check for records that exist only at the source.",
-            "Exits with 1 if anything differs or could not be compared."
+            "Exits with code 1 if anything differs or could not be compared."
         })
 final class MirrorVerifyCommand implements Callable<Integer> {
     private final Console console;

@@ -13,12 +13,11 @@ import java.util.stream.Stream;
 /** Formats the plan of a link for display. Immutable. */
 final class SourcePlan {
     /** A broker's mirroring throughput when neither disk nor network is the limit. Shown as an estimate. */
-    private static final double BYTES_PER_SECOND = 50e6;
+    private static final double BYTES_PER_SECOND = 50 << 20;
 
     /** Kafka silently omits what the user is not authorized to see. */
     static final String UNSEEN_GROUPS =
-            "If the source has groups, the link's user is not authorized to see them. It needs DESCRIBE"
-                    + " and READ on the groups.";
+            "Either the source has no matching groups, or the link's user lacks DESCRIBE and READ permission on them.";
 
     private static final int MAX_DROPPED_CONFIGS = 50;
 
@@ -102,8 +101,12 @@ final class SourcePlan {
             lines.add("  and " + (coming.size() - 20) + " more");
         }
         List<String> moving = named("classic", "consumer", "share", "streams");
-        lines.add("Committed offsets will be mirrored for " + DisplayFormat.count(moving.size(), "group")
-                + (moving.isEmpty() ? ". " + UNSEEN_GROUPS : ": " + DisplayFormat.names(moving)));
+        lines.add(
+                moving.isEmpty()
+                        ? "No committed offsets will be mirrored, because no consumer groups are visible. "
+                                + UNSEEN_GROUPS
+                        : "Committed offsets will be mirrored for " + DisplayFormat.count(moving.size(), "group") + ": "
+                                + DisplayFormat.names(moving));
         List<String> others = groups.stream()
                 .map(group -> group.getString("group"))
                 .filter(group -> !moving.contains(group))

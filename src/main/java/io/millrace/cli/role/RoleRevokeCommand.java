@@ -44,7 +44,8 @@ final class RoleRevokeCommand implements Callable<Integer> {
                     .get());
             members.stream()
                     .filter(member -> removed.contains(AclConversions.of(member.asRule())))
-                    .forEach(member -> console.note("Revoked: " + member + "."));
+                    .forEach(
+                            member -> console.note("Revoked role " + member.role() + " from " + member.member() + "."));
             List<String> without = members.stream()
                     .filter(member -> !removed.contains(AclConversions.of(member.asRule())))
                     .map(RoleMember::member)

@@ -4,6 +4,7 @@ import io.millrace.cli.client.BrokerHttpClient;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
+import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -54,8 +55,8 @@ final class SchemaListCommand implements Callable<Integer> {
         }
         table.print(console);
         if (total > MOST) {
-            console.note((total - MOST)
-                    + " more subjects are not shown. Specify part of a subject name to narrow the list.");
+            console.note(Amounts.count(total - MOST, "more subject is", "more subjects are")
+                    + " not shown. Specify part of a subject name to narrow the list.");
         }
         return ExitCode.OK;
     }

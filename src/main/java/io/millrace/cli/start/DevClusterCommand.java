@@ -177,15 +177,15 @@ public final class DevClusterCommand implements Callable<Integer> {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                console.note("node " + node + "| " + line.replace("\t", "    "));
+                console.note("broker " + node + "| " + line.replace("\t", "    "));
                 if (!counted && line.contains(" ready in ")) {
                     counted = true;
                     ready.countDown();
                 }
             }
         } catch (IOException closed) {
-            console.note(
-                    "node " + node + "| (output closed: " + EmbeddedMessage.inside(ClientErrors.reason(closed)) + ")");
+            console.note("broker " + node + "| (output closed: " + EmbeddedMessage.inside(ClientErrors.reason(closed))
+                    + ")");
         }
         if (!counted) {
             incomplete = true;

@@ -42,7 +42,7 @@ final class TableDescribeCommand implements Callable<Integer> {
         }
         if (table.getLong("lost_records") > 0) {
             console.say("The table is missing " + DisplayFormat.count(table.getLong("lost_records"), "record")
-                    + " that the topic deleted before translation.");
+                    + " that the topic deleted before conversion.");
         }
         Table columns = new Table("column", "type", "source");
         objects(table.getJsonArray("columns"))
@@ -80,9 +80,9 @@ final class TableDescribeCommand implements Callable<Integer> {
         }
         boolean isLatest = table.getString("mode").equals("latest"); // Newer records may exist for the same keys.
         console.say(DisplayFormat.count(table.getLong("rejected"), "record")
-                + " could not be translated. See the table rejected."
+                + " could not be converted. See the table rejected."
                 + name + ". Run 'millrace table " + (isLatest ? "drop " : "retry ") + name + "' "
-                + (isLatest ? "to rebuild the table." : "to translate them again."));
+                + (isLatest ? "to rebuild the table." : "to convert them again."));
         if (table.getBoolean("reasons_hidden", false)) {
             console.say("The reasons are hidden because they quote records and schemas. You need READ permission on"
                     + " the topic and DESCRIBE permission on its subjects.");

@@ -43,9 +43,11 @@ final class TableListCommand implements Callable<Integer> {
                 .filter(one -> !one.getString("trouble").isEmpty())
                 .forEach(one -> console.note(one.getString("name") + " is stalled: " + one.getString("trouble")));
         if (!response.getJsonArray("unanswered").isEmpty()) {
-            throw CommandFailure.failed("The list may be incomplete: brokers "
-                    + response.getJsonArray("unanswered").encode()
-                    + " are down or did not respond. See 'millrace cluster status'.");
+            throw CommandFailure.failed("The list may be incomplete: no response from "
+                    + DisplayFormat.names(response.getJsonArray("unanswered").stream()
+                            .map(id -> "broker " + id)
+                            .toList())
+                    + ". See 'millrace cluster status'.");
         }
         return ExitCode.OK;
     }

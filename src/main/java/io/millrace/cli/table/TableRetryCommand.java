@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Retries the translation of rejected records. */
 @Command(
         name = "retry",
-        description = "Translate rejected records again, for example after their schema has been registered.")
+        description = "Convert rejected records again, for example after their schema has been registered.")
 final class TableRetryCommand implements Callable<Integer> {
     private final Console console;
 

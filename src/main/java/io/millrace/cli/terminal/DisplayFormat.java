@@ -22,12 +22,21 @@ public final class DisplayFormat {
         return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED))) + more;
     }
 
-    /** For example {@code 96.4 MB}; powers of 1000, as throughput is usually given. */
+    /** For example {@code 96.4 MB}, in powers of 1024 like the sizes that options and configs accept. */
     public static String bytes(double bytes) {
+        return scaled(bytes, 1024);
+    }
+
+    /** Like {@link #bytes}, but in powers of 1000, as benchmark results are usually given. */
+    public static String decimalBytes(double bytes) {
+        return scaled(bytes, 1000);
+    }
+
+    private static String scaled(double bytes, int base) {
         double rest = bytes;
         int unit = 0;
-        while (rest >= 1000 && unit < BYTE_UNITS.length - 1) {
-            rest /= 1000;
+        while (rest >= base && unit < BYTE_UNITS.length - 1) {
+            rest /= base;
             unit++;
         }
         return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", rest, BYTE_UNITS[unit]);

@@ -45,7 +45,7 @@ final class TopicStoreCommand implements Callable<Integer> {
         }
         console.line(String.format(
                 Locale.ROOT,
-                "Topic %s has %s in %s in remote storage, at a cost of %.2f per month"
+                "Topic %s has %s in remote storage (%s), at a cost of %.2f per month"
                         + " (remote.store.price.gb.month), and %s on its leaders' local disks.",
                 topic,
                 bytes(stored, "store_bytes"),

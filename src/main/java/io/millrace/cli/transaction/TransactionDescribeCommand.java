@@ -6,8 +6,8 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
+import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,11 +82,8 @@ final class TransactionDescribeCommand implements Callable<Integer> {
     private void addTo(Table table, String id, TransactionDescription transaction, Optional<BrokerHttpClient> node)
             throws InterruptedException {
         String age = transaction.transactionStartTimeMs().isPresent()
-                ? Duration.ofMillis(Math.max(
-                                0,
-                                clock.nowMs()
-                                        - transaction.transactionStartTimeMs().getAsLong()))
-                        .toString()
+                ? Amounts.duration(
+                        clock.nowMs() - transaction.transactionStartTimeMs().getAsLong())
                 : "-";
         String partitions = transaction.topicPartitions().stream()
                 .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
@@ -98,7 +95,7 @@ final class TransactionDescribeCommand implements Callable<Integer> {
                 transaction.producerId(),
                 transaction.producerEpoch(),
                 transaction.state(),
-                Duration.ofMillis(transaction.transactionTimeoutMs()),
+                Amounts.duration(transaction.transactionTimeoutMs()),
                 age,
                 partitions.isEmpty() ? "-" : partitions,
                 owner(id, node));

@@ -5,6 +5,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.cli.terminal.Table;
 import io.millrace.common.Clock;
+import io.millrace.common.text.Amounts;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,7 +39,7 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
             paramLabel = "duration",
             defaultValue = "PT15M",
             description = "Report only transactions that have been idle for this long. Do not set it below the timeout"
-                    + " of a healthy transaction. Default: ${DEFAULT-VALUE}.")
+                    + " of a healthy transaction. Default: 15m.")
     private Duration olderThan = Duration.ofMinutes(15);
 
     TransactionFindHangingCommand(Console console, Clock clock) {
@@ -66,7 +67,7 @@ final class TransactionFindHangingCommand implements Callable<Integer> {
                         open.producer().producerId(),
                         open.producer().producerEpoch(),
                         open.startOffset(),
-                        Duration.ofMillis(clock.nowMs() - open.producer().lastTimestamp()));
+                        Amounts.duration(clock.nowMs() - open.producer().lastTimestamp()));
             }
             table.print(console);
             console.note("To abort one, run 'millrace transaction abort --hanging PARTITION --producer-id ID'.");

@@ -42,7 +42,7 @@ final class TransactionListCommand implements Callable<Integer> {
     @Option(
             names = "--longer-than",
             paramLabel = "duration",
-            description = "List only transactions that started longer ago than this, such as PT5M.")
+            description = "List only transactions that started longer ago than this, such as 5m.")
     private Optional<Duration> longerThan = Optional.empty();
 
     @Option(

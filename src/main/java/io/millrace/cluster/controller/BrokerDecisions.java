@@ -17,6 +17,7 @@ import io.millrace.cluster.TopicRegistration;
 import io.millrace.cluster.controller.RegisterBroker.PreviousStop;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.text.Amounts;
 import io.millrace.config.BrokerConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,12 +61,12 @@ public final class BrokerDecisions {
             return refuse(
                     Reason.INVALID_REQUEST,
                     ("Broker %d is starting with new log directories, but its previous directories hold the only"
-                                    + " up-to-date replicas of %d partitions. Start it with the previous directories. If they are"
+                                    + " up-to-date replicas of %s. Start it with the previous directories. If they are"
                                     + " lost, you must first accept the loss of that data: the console page of broker %d lists"
                                     + " these partitions under 'Replace a lost disk', where you can reset each one."
                                     + " Alternatively, run 'millrace partition reassign' to move them to a running broker, then"
                                     + " 'millrace partition elect --unclean'. Data in remote storage is kept.")
-                            .formatted(start.nodeId(), onlyHere, start.nodeId()));
+                            .formatted(start.nodeId(), Amounts.count(onlyHere, "partition"), start.nodeId()));
         }
         BrokerRegistration registered = new BrokerRegistration(
                 start.nodeId(),
@@ -121,9 +122,8 @@ public final class BrokerDecisions {
         if (replicas > 0) {
             return refuse(
                     Reason.INVALID_REQUEST,
-                    ("Broker %d still hosts replicas of %d partitions. Reassign them first with 'millrace broker"
-                                    + " drain %d'.")
-                            .formatted(nodeId, replicas, nodeId));
+                    "Broker %d still hosts replicas of %s. Reassign them first with 'millrace broker drain %d'."
+                            .formatted(nodeId, Amounts.count(replicas, "partition"), nodeId));
         }
         return new Decision<>(List.of(new BrokerUnregistered(nodeId)), Outcome.done(broker));
     }

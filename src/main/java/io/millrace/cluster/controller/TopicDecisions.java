@@ -15,6 +15,7 @@ import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
+import io.millrace.common.text.Amounts;
 import io.millrace.config.BrokerConfig;
 import io.millrace.config.TopicConfig;
 import java.util.HashMap;
@@ -110,8 +111,10 @@ final class TopicDecisions {
         if (chosen.isPresent() && chosen.get().size() != added) {
             return Outcome.refused(
                     Reason.INVALID_REPLICA_ASSIGNMENT,
-                    "The request has replica assignments for %d partitions, but adds %d partitions."
-                            .formatted(chosen.get().size(), added));
+                    "The request has replica assignments for %s, but adds %s."
+                            .formatted(
+                                    Amounts.count(chosen.get().size(), "partition"),
+                                    Amounts.count(added, "partition")));
         }
         int replicationFactor = topic.partitions().get(0).replicas().size();
         ReplicaPlacement placement = new ReplicaPlacement(image);

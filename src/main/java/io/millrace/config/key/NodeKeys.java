@@ -117,8 +117,9 @@ public final class NodeKeys {
                                 INT,
                                 "1",
                                 between(1, 256),
-                                "The number of partition owners, among which the broker's partitions are distributed. It can"
-                                        + " be changed dynamically for a single broker. Partitions then move between owners without"
+                                "The number of partition threads, among which the broker's partitions are"
+                                        + " distributed. It can be changed dynamically for a single broker. Partitions"
+                                        + " then move between threads without"
                                         + " client errors.")
                         .dynamic(),
                 broker(

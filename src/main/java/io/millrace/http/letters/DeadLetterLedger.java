@@ -82,8 +82,8 @@ final class DeadLetterLedger {
                 throw new RequestRejectedException(
                         ProblemCode.ILLEGAL_STATE,
                         topic.name() + "-" + partition
-                                + " has too many open DLQ records between resolved ones. Redrive or discard the oldest records"
-                                + " first.");
+                                + " has too many unresolved DLQ records between resolved ones. Redrive or discard the"
+                                + " oldest records first.");
             }
             letters.settle(offset, redriven);
         }

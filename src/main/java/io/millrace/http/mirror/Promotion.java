@@ -3,6 +3,7 @@ package io.millrace.http.mirror;
 import io.millrace.cluster.MirrorLink;
 import io.millrace.cluster.NameFilter;
 import io.millrace.common.TopicPartition;
+import io.millrace.common.text.Amounts;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.JsonFields;
@@ -190,12 +191,14 @@ final class Promotion {
         if (!missing.isEmpty()) {
             throw new RequestRejectedException(
                     ProblemCode.ILLEGAL_STATE,
-                    ("%d records are not mirrored yet, in %s. Wait for the mirror to catch up, or fail over"
-                                    + " without them.")
+                    "%s not mirrored yet, in %s. Wait for the mirror to catch up, or fail over without them."
                             .formatted(
-                                    comparison.missing().values().stream()
-                                            .mapToLong(Long::longValue)
-                                            .sum(),
+                                    Amounts.count(
+                                            comparison.missing().values().stream()
+                                                    .mapToLong(Long::longValue)
+                                                    .sum(),
+                                            "record is",
+                                            "records are"),
                                     some(missing.fieldNames())));
         }
     }

@@ -107,7 +107,7 @@ final class UserResource {
     private @Nullable String advice() {
         return knownPrincipals.open().isEmpty()
                 ? null
-                : "Clients can connect without authentication through " + String.join(", ", knownPrincipals.open())
+                : "Clients can connect without authentication through " + String.join(" and ", knownPrincipals.open())
                         + ". To require authentication, use a SASL_SSL listener, and set http.login=true for HTTP.";
     }
 

@@ -1,5 +1,6 @@
 package io.millrace.mirror.compare;
 
+import io.millrace.common.text.Amounts;
 import io.millrace.mirror.compare.Difference.Check;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,8 @@ public final class Comparisons {
                 ? Optional.empty()
                 : Optional.of(Difference.different(
                         Check.RECORDS,
-                        "%s has %d partitions here and %d at the source.".formatted(topic, here, source)));
+                        "%s has %s here and %d at the source."
+                                .formatted(topic, Amounts.count(here, "partition"), source)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.millrace.partition.flush;
 
 import io.millrace.common.Clock;
+import io.millrace.common.text.Amounts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -97,7 +98,7 @@ public final class GroupCommit<M extends FlushMember> {
         underWay = true;
         flusher.force(group).onComplete(done -> {
             if (done.failed()) {
-                log.error("Failed to flush {} partitions", group.count(), done.cause());
+                log.error("Failed to flush {}", Amounts.count(group.count(), "partition"), done.cause());
             }
             underWay = false;
             try {

@@ -21,7 +21,7 @@ public final class PartitionQueueMetrics implements MetricsSource {
                 .sample(instances.queuedCommands());
         out.gauge("millrace_partition_queue_bytes", "Bytes of appends queued for partition threads")
                 .sample(instances.queuedBytes());
-        out.gauge("millrace_partition_instances_partitions", "Number of partitions per verticle instance");
+        out.gauge("millrace_partition_instances_partitions", "Number of partitions per partition thread");
         List<Integer> partitions = instances.partitions();
         for (int number = 0; number < partitions.size(); number++) {
             out.sample(partitions.get(number), "instance", Integer.toString(number));

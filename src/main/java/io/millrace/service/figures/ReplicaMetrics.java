@@ -94,9 +94,9 @@ public final class ReplicaMetrics implements MetricsSource, ImageListener {
                 .sample(status.isController(image, nodeId) ? 1 : 0);
         out.gauge(
                         "millrace_quorum",
-                        "1 while this broker is connected to a majority of the nodes; at 0 it rejects writes")
+                        "1 while this broker is connected to a majority of the brokers; at 0 it rejects writes")
                 .sample(status.isLost() ? 0 : 1);
-        out.gauge("millrace_unreachable_nodes", "Registered nodes that this broker cannot reach")
+        out.gauge("millrace_unreachable_nodes", "Registered brokers that this broker cannot reach")
                 .sample(status.unreachable().size());
         controllerFamilies(out, image, counts, status);
         lag(out);

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterStatusCommandTest {
     @ParameterizedTest
     @CsvSource({
-        "2, '2 brokers tolerate the loss of 0, the same as 1 broker; 3 brokers would tolerate the loss of 1'",
-        "4, '4 brokers tolerate the loss of 1, the same as 3 brokers; 5 brokers would tolerate the loss of 2'",
-        "6, '6 brokers tolerate the loss of 2, the same as 5 brokers; 7 brokers would tolerate the loss of 3'",
+        "2, '2 brokers tolerate no failures, and 3 would tolerate 1'",
+        "4, '4 brokers tolerate 1 failure, and 5 would tolerate 2'",
+        "6, '6 brokers tolerate 2 failures, and 7 would tolerate 3'",
     })
     void saysWhatAnEvenNumberOfNodesIsWorth(int voters, String advice) {
         assertThat(ClusterStatusCommand.advice(voters)).endsWith(advice);

@@ -59,7 +59,7 @@ class LeftBehindTest {
             committed.commitTransaction();
 
             awaitAlert(both);
-            both.verify("").fails("orders-0 has up to 1 records at the source");
+            both.verify("").fails("orders-0 has up to 1 record at the source");
             run(both.west, "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap())
                     .fails("aborted here and committed at the source");
         }
@@ -94,14 +94,14 @@ class LeftBehindTest {
                         "its own records do not count", () -> both.verify("").succeeds());
 
                 send(both.east, 0, "stray");
-                both.verify("").fails("orders-0 has up to 1 records at the source");
+                both.verify("").fails("orders-0 has up to 1 record at the source");
                 awaitAlert(both);
 
                 writeBack(both, back, "b");
                 writeBack(both, back, "c");
             }
 
-            both.verify("").fails("orders-0 has up to 1 records at the source");
+            both.verify("").fails("orders-0 has up to 1 record at the source");
             run(both.west, finish).fails("Another producer wrote to orders-0");
             send(both.east, 0, "stray");
             run(both.west, finish).fails("starting at offset 8");
@@ -124,7 +124,7 @@ class LeftBehindTest {
 
             run(both.west, "mirror back -y --finish --quiet-period 0s --to " + both.east.bootstrap())
                     .fails(
-                            "orders has 1 partitions here and 2 at the source",
+                            "orders has 1 partition here and 2 at the source",
                             "orders-1 exists only at the source",
                             "warning (topics): refunds has records");
         }

@@ -73,7 +73,7 @@ class MigrationVerificationTest {
             both.verify("")
                     .fails(
                             "refunds exists at the source and not here",
-                            "orders has 1 partitions here and 2 at the source",
+                            "orders has 1 partition here and 2 at the source",
                             "orders-0 ends at offset 10 here and at 11 at the source",
                             "retention.ms is 604800000 in this cluster and 86400000 in the source cluster",
                             "Group billing has committed offset 3 in orders-0 here and offset 7 at the source",

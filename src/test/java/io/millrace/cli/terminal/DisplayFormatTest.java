@@ -15,4 +15,10 @@ class DisplayFormatTest {
         assertThat(DisplayFormat.names(List.of("t-0", "t-1"))).isEqualTo("t-0, t-1");
         assertThat(DisplayFormat.names(many)).startsWith("t-0, t-1, ").endsWith("t-19 and 86 more");
     }
+
+    @Test
+    void printsSizesInTheUnitsThatOptionsAccept() {
+        assertThat(DisplayFormat.bytes(20 << 20)).isEqualTo("20.0 MB");
+        assertThat(DisplayFormat.decimalBytes(20 << 20)).isEqualTo("21.0 MB");
+    }
 }

@@ -5,6 +5,7 @@ import io.millrace.cluster.ClusterImage;
 import io.millrace.cluster.PartitionRegistration;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.text.Amounts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -153,7 +154,8 @@ public final class ReplicaPlacement {
         }
         return replicas.size() == replicationFactor
                 ? ""
-                : "it has %d replicas, but other partitions have %d.".formatted(replicas.size(), replicationFactor);
+                : "it has %s, but other partitions have %d."
+                        .formatted(Amounts.count(replicas.size(), "replica"), replicationFactor);
     }
 
     private boolean active(int node) {

@@ -4,6 +4,7 @@ import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.command.OffsetCommit;
@@ -134,7 +135,7 @@ public final class ClassicGroup implements Group {
         members.pendingSyncs().clear();
         members.all().forEach(member -> members.pendingSyncs().add(member.id()));
         initialDelay = null;
-        become(GroupState.COMPLETING_REBALANCE, members.count() + " members joined");
+        become(GroupState.COMPLETING_REBALANCE, Amounts.count(members.count(), "member") + " joined");
     }
 
     /** Starts a rebalance in which every member must rejoin. */

@@ -2,6 +2,7 @@ package io.millrace.coordinator.group.classic;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
+import io.millrace.common.text.Amounts;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.SyncGroup;
@@ -126,7 +127,8 @@ public final class ClassicSync {
         rebalance.membershipChanged(
                 group,
                 RebalanceCause.trouble(
-                        absent.size() + " members were removed because they did not send a SyncGroup request in time"),
+                        Amounts.count(absent.size(), "member") + " did not send a SyncGroup request in time and "
+                                + (absent.size() == 1 ? "was" : "were") + " removed"),
                 decisionBuilder);
     }
 }
