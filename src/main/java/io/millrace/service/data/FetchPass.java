@@ -225,7 +225,7 @@ final class FetchPass {
 
     /**
      * Reads records that are only in remote storage. More data always follows them, so the fetch does not wait for
-     * {@code minBytes}.
+     * the minimum size of the response.
      */
     private void readStored(
             HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read, int maxBytes, boolean first) {
