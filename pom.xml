@@ -35,7 +35,7 @@
     <!-- The one that the Netty of this Vert.x names. -->
     <tcnative.version>2.0.85.Final</tcnative.version>
     <zstd.version>1.5.7-17</zstd.version>
-    <lz4.version>1.11.2</lz4.version>
+    <lz4.version>1.11.4</lz4.version>
     <snappy.version>1.1.10.7</snappy.version>
     <re2j.version>1.8</re2j.version>
     <cel.version>0.14.0</cel.version>
@@ -109,7 +109,7 @@
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
     </dependency>
-    <!-- The codecs, at the versions kafka-clients brings: our own record package uses them directly. -->
+    <!-- The codecs, which our own record package uses directly. At least the versions that kafka-clients brings. -->
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
