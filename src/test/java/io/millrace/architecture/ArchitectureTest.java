@@ -355,7 +355,7 @@ class ArchitectureTest {
             .doNotHaveFullyQualifiedName("io.millrace.security.login.OidcSessions")
             .and()
             .haveNameNotMatching(
-                    "io[.]millrace[.]service[.](group[.](GroupMonitor|RaisedAlerts)|data[.]HostedTransactionMarkers|figures[.]NodeHistory|metadata[.]Token(Service|SnapshotRetention)).*")
+                    "io[.]millrace[.]service[.](group[.](GroupMonitor|RaisedAlerts)|data[.]HostedTransactionMarkers|figures[.]NodeHistory|metadata[.](TokenService|ExpiredTokenCleaner)).*")
             .and()
             .haveNameNotMatching("io[.]millrace[.]storage[.](LogLoader|directory[.]LogMoves|LogState)")
             .should()

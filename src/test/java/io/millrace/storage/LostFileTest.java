@@ -62,7 +62,7 @@ class LostFileTest {
         log.log().damage().lookForFiles();
 
         assertThat(log.log().damage().first().orElseThrow().offset()).isEqualTo(90);
-        assertThat(log.log().damage().first().orElseThrow().sentence()).contains(SEGMENT_90, "gone");
+        assertThat(log.log().damage().first().orElseThrow().sentence()).contains(SEGMENT_90, "missing");
     }
 
     @Test

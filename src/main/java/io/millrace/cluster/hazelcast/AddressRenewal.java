@@ -24,10 +24,10 @@ final class AddressRenewal {
     private static final long[] AFTER_CHANGE_MS = {500, 2_000, 5_000};
 
     private final Vertx vertx;
-    private final CachingClusterManager manager;
+    private final NodeAddressCache manager;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    AddressRenewal(Vertx vertx, CachingClusterManager manager) {
+    AddressRenewal(Vertx vertx, NodeAddressCache manager) {
         this.vertx = vertx;
         this.manager = manager;
     }

@@ -53,7 +53,7 @@ public final class HazelcastNode implements AutoCloseable {
     private final HazelcastInstance instance;
     private final ClusterNameInterceptor names;
     private final HazelcastMembership membership;
-    private final CachingClusterManager clusterManager;
+    private final NodeAddressCache clusterManager;
     private final Clock clock;
     private final Promise<String> restartWanted = Promise.promise();
     private volatile boolean closing;
@@ -81,7 +81,7 @@ public final class HazelcastNode implements AutoCloseable {
                 settings.leastFounders());
         this.tls = settings.tls();
         this.membership = new HazelcastMembership(instance.getCluster());
-        this.clusterManager = new CachingClusterManager(instance, membership);
+        this.clusterManager = new NodeAddressCache(instance, membership);
         instance.getLifecycleService().addLifecycleListener(this::onLifecycle);
     }
 
@@ -173,7 +173,7 @@ public final class HazelcastNode implements AutoCloseable {
      * @param onSecured called with the host and port of each remote event bus that accepts TLS, before connecting to it
      */
     public void announceTls(EventBusOptions eventBus, BiConsumer<String, Integer> onSecured) {
-        eventBus.setClusterNodeMetadata(CachingClusterManager.secured());
+        eventBus.setClusterNodeMetadata(NodeAddressCache.secured());
         clusterManager.onSecured(onSecured);
     }
 

@@ -37,6 +37,6 @@ public record LoadedKeys(List<Identity> identities, List<X509Certificate> author
      * @param forEngine converts a rejection to the exception from which the TLS engine reports the reason to the client
      */
     public TrustManager trustManager(UnaryOperator<CertificateException> forEngine) throws UnusableKeysException {
-        return LoggingTrustManager.of(KeyStores.trustManagers(authorities), forEngine);
+        return LoggingTrustCheck.of(KeyStores.trustManagers(authorities), forEngine);
     }
 }

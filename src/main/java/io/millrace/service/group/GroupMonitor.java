@@ -1,5 +1,6 @@
 package io.millrace.service.group;
 
+import io.millrace.common.AlertNames;
 import io.millrace.common.Clock;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.RebalanceHistory;
@@ -144,9 +145,14 @@ public final class GroupMonitor implements GroupDiagnostics {
     private void publish() {
         GroupAlerts.Changes changes = monitored.endRound();
         alerts = changes.standing();
-        changes.raised().forEach(alert -> log.warn("ALERT {}: {}", alert.kind().label(), alert.message()));
+        changes.raised()
+                .forEach(alert -> log.warn(
+                        "ALERT {}: {}", AlertNames.standard(alert.kind().label()), alert.message()));
         changes.cleared()
-                .forEach(alert -> log.info("Alert {} resolved: {}", alert.kind().label(), alert.message()));
+                .forEach(alert -> log.info(
+                        "Alert {} resolved: {}",
+                        AlertNames.standard(alert.kind().label()),
+                        alert.message()));
         events.alerts(changes);
         if (monitored.untrackedWithMembers() > 0 && !warnedOfUntracked) {
             warnedOfUntracked = true;

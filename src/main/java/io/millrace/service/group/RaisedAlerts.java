@@ -1,5 +1,6 @@
 package io.millrace.service.group;
 
+import io.millrace.common.AlertNames;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.group.watch.GroupAlert;
 import io.millrace.coordinator.group.watch.GroupAlert.Kind;
@@ -36,7 +37,7 @@ public final class RaisedAlerts {
         GroupAlert alert = new GroupAlert(kind, groupId, message, before == null ? clock.nowMs() : before.raisedMs());
         standing.put(subject, alert);
         if (before == null) {
-            log.warn("ALERT {}: {}", kind.label(), message);
+            log.warn("ALERT {}: {}", AlertNames.standard(kind.label()), message);
             events.alerts(new GroupAlerts.Changes(List.of(alert), List.of(), List.of()));
         }
     }
@@ -45,7 +46,7 @@ public final class RaisedAlerts {
     public void clear(Kind kind, String groupId) {
         GroupAlert alert = standing.remove(new Subject(kind, groupId));
         if (alert != null) {
-            log.info("Alert {} resolved: {}", kind.label(), alert.message());
+            log.info("Alert {} resolved: {}", AlertNames.standard(kind.label()), alert.message());
             events.alerts(new GroupAlerts.Changes(List.of(), List.of(alert), List.of()));
         }
     }

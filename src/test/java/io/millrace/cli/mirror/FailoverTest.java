@@ -47,7 +47,7 @@ class FailoverTest {
                             "Now writable: orders",
                             "orders-0 has up to 2 records at the source",
                             "Group billing has committed offset 3 in orders-0 here and offset 7",
-                            "retention.ms is 604800000 here and 86400000",
+                            "retention.ms is 604800000 in this cluster and 86400000",
                             "different (acls)",
                             "The clusters differ")
                     .output();

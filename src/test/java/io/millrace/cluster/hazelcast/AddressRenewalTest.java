@@ -35,7 +35,7 @@ class AddressRenewalTest {
 
     private void assertRenewed(Consumer<AddressRenewal> occasion) throws Exception {
         HazelcastNode node = node();
-        CachingClusterManager known = (CachingClusterManager) node.clusterManager();
+        NodeAddressCache known = (NodeAddressCache) node.clusterManager();
         Vertx vertx = Vertx.builder()
                 .with(new VertxOptions())
                 .withClusterManager(node.clusterManager())

@@ -33,7 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class CachingClusterManagerTest {
+class NodeAddressCacheTest {
     private static final long PATIENCE_SECONDS = Await.PATIENCE.toSeconds();
 
     private final int port = FreePorts.next();

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe, like the superclass.
  */
-final class CachingClusterManager extends HazelcastClusterManager {
+final class NodeAddressCache extends HazelcastClusterManager {
     private static final String TLS = "tls";
     private static final String ADDRESSES = "__vertx.subs";
     private static final String PLACES = "__vertx.nodeInfo";
@@ -71,7 +71,7 @@ final class CachingClusterManager extends HazelcastClusterManager {
 
     private record Hearer(String address, RegistrationInfo registration) {}
 
-    CachingClusterManager(HazelcastInstance instance, HazelcastMembership membership) {
+    NodeAddressCache(HazelcastInstance instance, HazelcastMembership membership) {
         super(instance);
         this.instance = instance;
         this.membership = membership;

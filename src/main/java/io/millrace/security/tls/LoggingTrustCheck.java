@@ -20,22 +20,22 @@ import org.slf4j.LoggerFactory;
  * class logs the reason with the client's address and throws an exception from which the TLS engine reports the same
  * reason to the client. Immutable.
  */
-final class LoggingTrustManager extends X509ExtendedTrustManager {
-    private static final Logger log = LoggerFactory.getLogger(LoggingTrustManager.class);
+final class LoggingTrustCheck extends X509ExtendedTrustManager {
+    private static final Logger log = LoggerFactory.getLogger(LoggingTrustCheck.class);
 
     private final X509ExtendedTrustManager jdk;
 
     private final UnaryOperator<CertificateException> forEngine;
 
-    private LoggingTrustManager(X509ExtendedTrustManager jdk, UnaryOperator<CertificateException> forEngine) {
+    private LoggingTrustCheck(X509ExtendedTrustManager jdk, UnaryOperator<CertificateException> forEngine) {
         this.jdk = jdk;
         this.forEngine = forEngine;
     }
 
-    static LoggingTrustManager of(TrustManagerFactory factory, UnaryOperator<CertificateException> forEngine) {
+    static LoggingTrustCheck of(TrustManagerFactory factory, UnaryOperator<CertificateException> forEngine) {
         return Arrays.stream(factory.getTrustManagers())
                 .filter(X509ExtendedTrustManager.class::isInstance)
-                .map(manager -> new LoggingTrustManager((X509ExtendedTrustManager) manager, forEngine))
+                .map(manager -> new LoggingTrustCheck((X509ExtendedTrustManager) manager, forEngine))
                 .findFirst()
                 .orElseThrow();
     }
