@@ -217,6 +217,10 @@ class ShareConsumerIT {
 
         List<ConsumerRecord<String, String>> before = poll(member, 1);
         before.addAll(pollFor(member, Duration.ofSeconds(1)));
+        Await.until("the acknowledgements complete", () -> {
+            member.poll(TURN).forEach(before::add);
+            return !acknowledged.isEmpty();
+        });
         producer.commitTransaction();
 
         assertThat(values(before)).containsExactly("committed");
