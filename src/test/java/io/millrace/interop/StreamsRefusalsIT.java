@@ -137,7 +137,13 @@ class StreamsRefusalsIT {
         Subtopology joining = part("0", orders, payments)
                 .setCopartitionGroups(List.of(new CopartitionGroup().setSourceTopics(List.of((short) 0, (short) 1))));
 
-        assertStatus(session.broker(), joining, INCORRECTLY_PARTITIONED_TOPICS, orders + "=4", payments + "=3", "give");
+        assertStatus(
+                session.broker(),
+                joining,
+                INCORRECTLY_PARTITIONED_TOPICS,
+                orders + "=4",
+                payments + "=3",
+                "co-partitioned");
     }
 
     @Test
@@ -162,7 +168,7 @@ class StreamsRefusalsIT {
                 .setRepartitionSinkTopics(List.of(group + "-a"));
         Subtopology counted = part("0", orders).setStateChangelogTopics(List.of(internal("counts", 7)));
 
-        assertInvalid(join(broker, loop, back), group + "-a", "loop");
+        assertInvalid(join(broker, loop, back), group + "-a", "cycle");
         assertInvalid(join(broker, counted), group + "-counts", "7");
         assertInvalid(join(broker, part("0", "__consumer_offsets")), "__consumer_offsets");
         assertInvalid(join(broker, part("0", "no topic")), "no topic");
@@ -202,7 +208,7 @@ class StreamsRefusalsIT {
                         counting,
                         MISSING_INTERNAL_TOPICS,
                         "Unauthorized to CREATE on topics " + group + "-counts",
-                        "Let User:ANONYMOUS create topics");
+                        "Grant User:ANONYMOUS CREATE");
             }
         }
     }
