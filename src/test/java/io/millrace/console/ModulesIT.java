@@ -161,11 +161,11 @@ class ModulesIT {
 
     @Test
     void whatAGroupLosesStandsBeforeHowFarItIsBehind() {
-        String alerts = "[['lag', 1], ['rebalances', 2], ['no-owner', 3], ['data-loss', 4]]"
-                + ".map(([alert, since]) => ({ alert, since, severity: 'warning' }))";
+        String alerts = "[['lag', 1], ['rebalances', 2], ['unassigned_partitions', 3], ['data-loss', 4]]"
+                + ".map(([name, since]) => ({ name, since, severity: 'warning' }))";
 
-        assertThat(ask("alerts.js", alerts + ".sort(m.byUrgency).map(({ alert }) => alert)"))
-                .isEqualTo("data-loss,no-owner,rebalances,lag");
+        assertThat(ask("alerts.js", alerts + ".sort(m.byUrgency).map(({ name }) => name)"))
+                .isEqualTo("data-loss,unassigned_partitions,rebalances,lag");
     }
 
     @ParameterizedTest

@@ -112,7 +112,7 @@ class LeftBehindTest {
     void finishesNoRollbackOverPartitionsAndTopicsThatOnlyTheSourceHas() throws Exception {
         try (TwoClusters both = new TwoClusters(dir)) {
             send(both.east, 0, "shared");
-            both.migrate("");
+            both.migrate("--exclude-topics refunds");
             both.cutOver();
             both.eastAdmin
                     .createPartitions(Map.of("orders", NewPartitions.increaseTo(2)))
