@@ -246,11 +246,8 @@ final class Backups {
     private Future<Void> sweep(String from) {
         String folder = tools.store().backups();
         return tools.store().ask(store -> store.list(folder, from)).compose(page -> {
-            ClusterImage image =
-                    cluster
-                            .image(); // The image is newer than the listing, so a listed topic is either in the image
-                                      // or was
-            // deleted.
+            // The image is newer than the listing, so a listed topic is either in the image or was deleted.
+            ClusterImage image = cluster.image();
             List<String> gone = page.objects().stream()
                     .map(Listed::key)
                     .filter(key -> TopicId.parse(key.substring(folder.length()).split("/", 2)[0])

@@ -109,10 +109,8 @@ public final class ClassicRebalance {
         } else if (group.members().electJoinedLeader()) {
             beginGeneration(group, decisionBuilder);
         } else {
-            waitForMembers(
-                    group,
-                    decisionBuilder); // Only static members that have not rejoined remain. Their session timeouts end
-                                      // the wait.
+            // Only static members that have not rejoined remain. Their session timeouts end the wait.
+            waitForMembers(group, decisionBuilder);
         }
     }
 
