@@ -1,6 +1,6 @@
 package io.millrace.cli;
 
-import io.millrace.logging.LogLevel;
+import io.millrace.common.logging.LogLevel;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;

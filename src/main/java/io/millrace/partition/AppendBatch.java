@@ -2,7 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.common.OperationError;
 import io.millrace.partition.waiting.Completion;
-import io.millrace.storage.AppendOutcome;
+import io.millrace.log.AppendOutcome;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

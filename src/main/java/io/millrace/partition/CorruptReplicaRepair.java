@@ -1,12 +1,12 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.PartitionRegistration;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.PartitionLeadership;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.storage.LogCorruption;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.LogCorruption;
+import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.TieredPartitionId;
+import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.StallCounter;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.Vertx;

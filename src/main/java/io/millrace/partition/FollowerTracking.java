@@ -1,10 +1,10 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.controller.IsrOutcome;
-import io.millrace.cluster.controller.IsrProposal;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.replica.LeaderState;
+import io.millrace.partition.replica.LeaderState;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.controller.IsrOutcome;
-import io.millrace.cluster.controller.IsrProposal;
-import io.millrace.replica.LeaderState;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
+import io.millrace.partition.replica.LeaderState;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,16 +1,16 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.MirrorTopic;
+import io.millrace.metadata.MirrorTopic;
 import io.millrace.common.OperationError;
-import io.millrace.metrics.Traffic;
+import io.millrace.common.metrics.Traffic;
 import io.millrace.partition.flush.FlushState;
 import io.millrace.partition.flush.StorageHealth;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.record.RecordBatch;
-import io.millrace.replica.LeaderState;
-import io.millrace.storage.AppendOutcome;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.partition.replica.LeaderState;
+import io.millrace.log.AppendOutcome;
+import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,17 +1,17 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.RemoteLogRange;
+import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
-import io.millrace.config.TableSettings;
+import io.millrace.common.config.TableSettings;
 import io.millrace.partition.flush.StorageHealth;
-import io.millrace.record.CorruptRecordException;
-import io.millrace.storage.LogPosition;
-import io.millrace.storage.PartitionLog;
-import io.millrace.storage.RetentionHold;
-import io.millrace.storage.compaction.CleaningPlan;
-import io.millrace.storage.compaction.CleaningPolicy;
-import io.millrace.storage.compaction.LogCleaner;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.LogPosition;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.RetentionHold;
+import io.millrace.log.compaction.CleaningPlan;
+import io.millrace.log.compaction.CleaningPolicy;
+import io.millrace.log.compaction.LogCleaner;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -6,7 +6,7 @@ import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.flush.GroupCommit;
 import io.millrace.partition.waiting.Completions;
 import io.millrace.partition.waiting.ExpiryTimer;
-import io.millrace.storage.AppendOutcome;
+import io.millrace.log.AppendOutcome;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

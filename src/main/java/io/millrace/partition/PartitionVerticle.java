@@ -1,7 +1,7 @@
 package io.millrace.partition;
 
 import io.millrace.common.Clock;
-import io.millrace.config.BrokerConfig;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.partition.flush.Flusher;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

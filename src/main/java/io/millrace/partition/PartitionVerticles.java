@@ -1,12 +1,12 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.TieredPartitionId;
+import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
 import io.millrace.common.text.Amounts;
-import io.millrace.config.BrokerConfig;
-import io.millrace.metrics.FlushMeter;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.metrics.FlushMeter;
 import io.millrace.partition.flush.Flusher;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Context;

@@ -1,6 +1,6 @@
 package io.millrace.partition;
 
-import io.millrace.storage.AppendOutcome;
+import io.millrace.log.AppendOutcome;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.OptionalLong;

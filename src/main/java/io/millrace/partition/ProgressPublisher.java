@@ -6,8 +6,8 @@ import io.millrace.partition.role.FollowerWriter;
 import io.millrace.partition.role.ReplicaRole;
 import io.millrace.partition.role.ReplicaState;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.storage.LogPosition;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.LogPosition;
+import io.millrace.log.PartitionLog;
 import java.io.IOException;
 
 /**

@@ -1,7 +1,7 @@
 package io.millrace.partition;
 
-import io.millrace.record.RecordBatch;
-import io.millrace.storage.producer.AppendOrigin;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.producer.AppendOrigin;
 import java.nio.ByteBuffer;
 
 /**

@@ -4,7 +4,7 @@ import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.partition.role.ReplicaState;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.PartitionLog;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Iterator;

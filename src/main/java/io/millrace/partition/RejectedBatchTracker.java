@@ -2,7 +2,7 @@ package io.millrace.partition;
 
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
-import io.millrace.record.RecordBatch;
+import io.millrace.log.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.Map;

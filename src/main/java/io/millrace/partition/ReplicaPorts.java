@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.controller.IsrOutcome;
-import io.millrace.cluster.runtime.IsrChanges;
-import io.millrace.cluster.runtime.IsrWithdrawals;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.runtime.IsrChanges;
+import io.millrace.metadata.runtime.IsrWithdrawals;
 import io.millrace.common.OperationError;
 import io.vertx.core.Future;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.millrace.partition;
 
-import io.millrace.storage.RetentionHold.Span;
+import io.millrace.log.RetentionHold.Span;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

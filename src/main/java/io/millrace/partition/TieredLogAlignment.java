@@ -1,10 +1,10 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.RemoteLogRange;
+import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.Outcome;
-import io.millrace.record.RecordBatch;
-import io.millrace.record.RecordSlice;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.millrace.partition;
 
-import io.millrace.cluster.RemoteLogRange;
-import io.millrace.storage.RetentionHold.Span;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.log.RetentionHold.Span;
 import java.util.List;
 
 /**

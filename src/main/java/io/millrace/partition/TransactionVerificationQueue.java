@@ -1,8 +1,8 @@
 package io.millrace.partition;
 
 import io.millrace.common.OperationError;
-import io.millrace.record.RecordBatch;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -34,28 +34,28 @@ class ArchitectureTest {
     private static final Pattern MAY_USE = Pattern.compile("May use ([a-z., ]+?)\\.\\s");
 
     private static final String[] PURE = {
-        "io.millrace.audit..",
+        "io.millrace.security.audit..",
         "io.millrace.common..",
-        "io.millrace.config..",
-        "io.millrace.record..",
-        "io.millrace.storage..",
-        "io.millrace.store",
-        "io.millrace.replica..",
-        "io.millrace.cluster",
-        "io.millrace.cluster.controller..",
-        "io.millrace.cluster.journal..",
-        "io.millrace.cluster.quorum..",
+        "io.millrace.common.config..",
+        "io.millrace.log.record..",
+        "io.millrace.log..",
+        "io.millrace.feature.tiering.format",
+        "io.millrace.partition.replica..",
+        "io.millrace.metadata",
+        "io.millrace.metadata.controller..",
+        "io.millrace.metadata.log..",
+        "io.millrace.metadata.quorum..",
         "io.millrace.coordinator",
         "io.millrace.coordinator.group..",
-        "io.millrace.coordinator.schema..",
-        "io.millrace.coordinator.share..",
-        "io.millrace.coordinator.table..",
+        "io.millrace.feature.schemas.coordinator..",
+        "io.millrace.feature.queues.coordinator..",
+        "io.millrace.feature.iceberg.coordinator..",
         "io.millrace.coordinator.transaction..",
-        "io.millrace.filter..",
-        "io.millrace.schema..",
-        "io.millrace.table..",
-        "io.millrace.parquet..",
-        "io.millrace.quota..",
+        "io.millrace.log.filter..",
+        "io.millrace.feature.schemas.type..",
+        "io.millrace.feature.iceberg.table..",
+        "io.millrace.feature.iceberg.parquet..",
+        "io.millrace.security.quota..",
         "io.millrace.security.access..",
         "io.millrace.security.delegation..",
         "io.millrace.security.keys..",
@@ -81,7 +81,7 @@ class ArchitectureTest {
     static final ArchRule kafkaTypesStayAtTheEdge = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.millrace.protocol..", "io.millrace.api..", "io.millrace.net..", "io.millrace.cli..")
+                    "io.millrace.kafka.protocol..", "io.millrace.kafka.api..", "io.millrace.kafka.net..", "io.millrace.cli..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.kafka..");
@@ -89,10 +89,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule nettyStaysInTheSockets = noClasses()
             .that()
-            .resideOutsideOfPackages("io.millrace.net..", "io.millrace.protocol..", "io.millrace.http.server..")
+            .resideOutsideOfPackages("io.millrace.kafka.net..", "io.millrace.kafka.protocol..", "io.millrace.http.server..")
             .and()
             .haveNameNotMatching(
-                    "io.millrace.store.s3.(ResponseBodyInterceptor|FileBodySender)") // Part of the sockets to a store.
+                    "io.millrace.feature.tiering.s3.(ResponseBodyInterceptor|FileBodySender)") // Part of the sockets to a store.
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");
@@ -100,7 +100,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule registriesOfFiguresStayInTelemetry = noClasses()
             .that()
-            .resideOutsideOfPackage("io.millrace.telemetry..")
+            .resideOutsideOfPackage("io.millrace.monitoring.prometheus..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.micrometer..", "io.prometheus..", "io.vertx.micrometer..");
@@ -110,11 +110,11 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(
                     "io.millrace.common.file..",
-                    "io.millrace.storage..",
-                    "io.millrace.cluster.journal..",
-                    "io.millrace.cluster.quorum..",
-                    "io.millrace.record..",
-                    "io.millrace.net..",
+                    "io.millrace.log..",
+                    "io.millrace.metadata.log..",
+                    "io.millrace.metadata.quorum..",
+                    "io.millrace.log.record..",
+                    "io.millrace.kafka.net..",
                     "io.millrace.cli..")
             .should()
             .dependOnClassesThat()
@@ -128,9 +128,9 @@ class ArchitectureTest {
     static final ArchRule filesGetTheirNamesWhenTheyAreOnTheDisk = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "io.millrace.common.file..", "io.millrace.storage..", "io.millrace.cluster.journal..")
+                    "io.millrace.common.file..", "io.millrace.log..", "io.millrace.metadata.log..")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.audit.EventFile")
+            .doNotHaveFullyQualifiedName("io.millrace.security.audit.EventFile")
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.NodeJar")
             .should()
@@ -145,11 +145,11 @@ class ArchitectureTest {
             .dependOnClassesThat(resideInAPackage("io.millrace..").and(not(resideInAPackage("io.millrace.common.."))));
 
     @ArchTest
-    static final ArchRule recordsDependOnCommonOnly = onlyOurs("io.millrace.record..", "io.millrace.common..");
+    static final ArchRule recordsDependOnCommonOnly = onlyOurs("io.millrace.log.record..", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule filtersKnowRecordsOnly =
-            onlyOurs("io.millrace.filter..", "io.millrace.record..", "io.millrace.common..");
+            onlyOurs("io.millrace.log.filter..", "io.millrace.log.record..", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule accessRulesKnowNobody = onlyOurs("io.millrace.security.access..", "io.millrace.common..");
@@ -164,13 +164,13 @@ class ArchitectureTest {
     static final ArchRule tlsSettingsKnowNoSockets = onlyOurs(
             "io.millrace.security.tls..",
             "io.millrace.security.keys..",
-            "io.millrace.config..",
+            "io.millrace.common.config..",
             "io.millrace.common..");
 
     @ArchTest
     static final ArchRule celStaysInItsPackage = noClasses()
             .that()
-            .resideOutsideOfPackage("io.millrace.filter.cel..")
+            .resideOutsideOfPackage("io.millrace.log.filter.cel..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.cel..");
@@ -186,26 +186,26 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule avroStaysInItsPackage = noClasses()
             .that()
-            .resideOutsideOfPackage("io.millrace.schema.avro..")
+            .resideOutsideOfPackage("io.millrace.feature.schemas.avro..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.apache.avro..");
 
     @ArchTest
-    static final ArchRule configDependsOnCommonOnly = onlyOurs("io.millrace.config..", "io.millrace.common..");
+    static final ArchRule configDependsOnCommonOnly = onlyOurs("io.millrace.common.config..", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule storageIsAboveRecords =
-            onlyOurs("io.millrace.storage..", "io.millrace.record..", "io.millrace.config..", "io.millrace.common..");
+            onlyOurs("io.millrace.log..", "io.millrace.log.record..", "io.millrace.common.config..", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule clusterKnowsNoStorage = onlyOurs(
-            "io.millrace.cluster..",
-            "io.millrace.quota..",
+            "io.millrace.metadata..",
+            "io.millrace.security.quota..",
             "io.millrace.security.access..",
             "io.millrace.security.delegation..",
             "io.millrace.security.login..",
-            "io.millrace.config..",
+            "io.millrace.common.config..",
             "io.millrace.common..");
 
     @ArchTest
@@ -217,11 +217,11 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule callsBetweenNodesKnowNotWhatTheyAreFor =
-            onlyOurs("io.millrace.peer..", "io.millrace.common..");
+            onlyOurs("io.millrace.cluster.rpc..", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule shareGroupsKnowOnlyWhatACoordinatorIs =
-            onlyOurs("io.millrace.coordinator.share..", "io.millrace.coordinator", "io.millrace.common..");
+            onlyOurs("io.millrace.feature.queues.coordinator..", "io.millrace.coordinator", "io.millrace.common..");
 
     @ArchTest
     static final ArchRule transactionsKnowOnlyWhatACoordinatorIs =
@@ -230,33 +230,33 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule handlersGoThroughServices = noClasses()
             .that()
-            .resideInAnyPackage("io.millrace.api..", "io.millrace.http..")
+            .resideInAnyPackage("io.millrace.kafka.api..", "io.millrace.http..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.millrace.partition..", "io.millrace.storage..", "io.millrace.net..");
+            .resideInAnyPackage("io.millrace.partition..", "io.millrace.log..", "io.millrace.kafka.net..");
 
     @ArchTest
     static final ArchRule nobodyDependsOnTheSockets = noClasses()
             .that()
-            .resideOutsideOfPackages("io.millrace.node..", "io.millrace.net..")
+            .resideOutsideOfPackages("io.millrace.server..", "io.millrace.kafka.net..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.millrace.net..");
+            .resideInAPackage("io.millrace.kafka.net..");
 
     @ArchTest
     static final ArchRule nobodyDependsOnHttp = noClasses()
             .that()
-            .resideOutsideOfPackages("io.millrace.node..", "io.millrace.http..")
+            .resideOutsideOfPackages("io.millrace.server..", "io.millrace.http..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.millrace.http..");
 
     @ArchTest
-    static final ArchRule onlyTheFrontDoorKnowsTheNode = known("io.millrace.node..", "io.millrace");
+    static final ArchRule onlyTheFrontDoorKnowsTheNode = known("io.millrace.server..", "io.millrace");
 
     @ArchTest
     static final ArchRule segmentsAndFilesStayInStorage =
-            known("io.millrace.storage.[file|segment]..", "io.millrace.storage..");
+            known("io.millrace.log.[file|segment]..", "io.millrace.log..");
 
     @ArchTest
     static final ArchRule stateOfGroupsStaysInTheirCoordinator = known(
@@ -264,7 +264,7 @@ class ArchitectureTest {
             "io.millrace.coordinator.group..");
 
     @ArchTest
-    static final ArchRule commandsStayInTheCommandLine = known("io.millrace.cli..", "io.millrace", "io.millrace.node");
+    static final ArchRule commandsStayInTheCommandLine = known("io.millrace.cli..", "io.millrace", "io.millrace.server");
 
     /** Where a package-info says "May use a, b and c.", it means it. */
     @ArchTest
@@ -304,27 +304,27 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages(
                     "io.millrace.cli..",
-                    "io.millrace.http.iceberg..",
+                    "io.millrace.feature.iceberg.http..",
                     "io.millrace.security.delegation..",
                     "io.millrace.security.token..")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.mirror.RecordVerifier")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.mirror.runtime.RecordVerifier")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tables.OrphanFileCleaner")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.iceberg.runtime.OrphanFileCleaner")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tables.TableUpdater")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.iceberg.runtime.TableUpdater")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tiering.RemoteRetentionEstimator")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.RemoteRetentionEstimator")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.audit.AuditLog")
+            .doNotHaveFullyQualifiedName("io.millrace.security.audit.AuditLog")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.service.audit.TopicDelivery")
+            .doNotHaveFullyQualifiedName("io.millrace.monitoring.audit.TopicDelivery")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.node.AdminRoutes")
+            .doNotHaveFullyQualifiedName("io.millrace.server.AdminRoutes")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.node.port.InterBrokerTls")
+            .doNotHaveFullyQualifiedName("io.millrace.server.port.InterBrokerTls")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.node.port.SecureListenerSetup")
+            .doNotHaveFullyQualifiedName("io.millrace.server.port.SecureListenerSetup")
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.coordinator.runtime.LoadedShard")
             .and()
@@ -334,19 +334,19 @@ class ArchitectureTest {
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.partition.housekeeping.Compaction")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.share.SharePartitionLoader")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.queues.partition.SharePartitionLoader")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.deadletter.DeadLetterWriter")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.queues.dlq.DeadLetterWriter")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.store.s3.StoreClient") // Requests are signed with the time.
+            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.s3.StoreClient") // Requests are signed with the time.
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tiering.SegmentUploadTask")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.SegmentUploadTask")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tiering.TieringScheduler") // Deleted topics have their time.
+            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.TieringScheduler") // Deleted topics have their time.
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tiering.TieredStorageMetrics")
+            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.TieredStorageMetrics")
             .and()
-            .doNotHaveFullyQualifiedName("io.millrace.tiering.UploadStatus") // Ages of segments.
+            .doNotHaveFullyQualifiedName("io.millrace.feature.tiering.runtime.UploadStatus") // Ages of segments.
             .and()
             .doNotHaveFullyQualifiedName("io.millrace.security.tls.KeyReloader")
             .and()

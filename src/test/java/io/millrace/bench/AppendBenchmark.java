@@ -1,6 +1,6 @@
 package io.millrace.bench;
 
-import io.millrace.storage.AppendOutcome;
+import io.millrace.log.AppendOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

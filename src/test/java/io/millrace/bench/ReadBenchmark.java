@@ -1,7 +1,7 @@
 package io.millrace.bench;
 
 import io.millrace.common.Outcome;
-import io.millrace.record.RecordSlice;
+import io.millrace.log.record.RecordSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;

@@ -2,7 +2,7 @@ package io.millrace.bench;
 
 import com.hazelcast.config.Config;
 import com.sun.management.OperatingSystemMXBean;
-import io.millrace.service.data.AppendCommand;
+import io.millrace.partition.service.AppendCommand;
 import io.millrace.testkit.HostedNode;
 import io.millrace.testkit.ReplicatedNodes;
 import io.vertx.core.Context;

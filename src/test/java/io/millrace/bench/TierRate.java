@@ -2,12 +2,12 @@ package io.millrace.bench;
 
 import io.millrace.common.Secret;
 import io.millrace.common.SystemClock;
-import io.millrace.store.s3.Checksums;
-import io.millrace.store.s3.Credentials;
-import io.millrace.store.s3.ObjectStore;
-import io.millrace.store.s3.StoreAddress;
-import io.millrace.store.s3.StoreSettings;
-import io.millrace.store.s3.TransferThrottle;
+import io.millrace.feature.tiering.s3.Checksums;
+import io.millrace.feature.tiering.s3.Credentials;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.StoreAddress;
+import io.millrace.feature.tiering.s3.StoreSettings;
+import io.millrace.feature.tiering.s3.TransferThrottle;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;

@@ -2,7 +2,7 @@ package io.millrace.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.storage.file.DeletionQueue;
+import io.millrace.log.file.DeletionQueue;
 import io.millrace.testkit.BrowserSession;
 import io.millrace.testkit.FatJarCluster;
 import io.millrace.testkit.HttpProbe;

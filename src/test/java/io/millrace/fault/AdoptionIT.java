@@ -3,7 +3,7 @@ package io.millrace.fault;
 import static io.millrace.testkit.ClientSession.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.http.schema.RegistryProbe;
+import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.HttpProbe;

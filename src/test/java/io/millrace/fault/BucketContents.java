@@ -1,8 +1,8 @@
 package io.millrace.fault;
 
-import io.millrace.store.Manifest;
-import io.millrace.store.ObjectNames;
-import io.millrace.store.UnreadableObjectException;
+import io.millrace.feature.tiering.format.Manifest;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.format.UnreadableObjectException;
 import io.millrace.testkit.StoreServer;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.millrace.fault;
 import static io.millrace.testkit.ClientSession.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.storage.LogFixture;
+import io.millrace.log.LogFixture;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;

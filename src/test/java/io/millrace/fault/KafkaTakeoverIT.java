@@ -2,7 +2,7 @@ package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.storage.LogFixture;
+import io.millrace.log.LogFixture;
 import io.millrace.testkit.ClientSession;
 import io.millrace.testkit.FatJarNode;
 import io.millrace.testkit.ReferenceKafka;

@@ -1,6 +1,6 @@
 package io.millrace.fault;
 
-import io.millrace.http.schema.RegistryProbe;
+import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.HttpProbe;
 import io.millrace.testkit.HttpProbe.Answer;

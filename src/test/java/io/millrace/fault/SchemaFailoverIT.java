@@ -2,7 +2,7 @@ package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.http.schema.RegistryProbe;
+import io.millrace.feature.schemas.http.RegistryProbe;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarCluster;

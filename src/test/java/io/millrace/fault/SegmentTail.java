@@ -1,6 +1,6 @@
 package io.millrace.fault;
 
-import io.millrace.record.RecordBatch;
+import io.millrace.log.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

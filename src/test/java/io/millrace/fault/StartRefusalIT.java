@@ -2,7 +2,7 @@ package io.millrace.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordBatchBuilder;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.ChildProcess;
 import io.millrace.testkit.FatJarNode;
@@ -90,7 +90,7 @@ class StartRefusalIT {
     /** Half of it would keep its place in a cluster, and never be ready. */
     @Test
     void endsWhereAPartOfTheProgramIsDamaged() throws Exception {
-        Path damaged = Files.createDirectories(home.resolve("damaged/io/millrace/node"));
+        Path damaged = Files.createDirectories(home.resolve("damaged/io/millrace/server"));
         Files.write(damaged.resolve("HttpApi.class"), new byte[0]);
         String classes = home.resolve("damaged") + File.pathSeparator + System.getProperty("java.class.path");
         List<String> command = new ArrayList<>(List.of(ChildProcess.java(), "-cp", classes, "io.millrace.Main"));

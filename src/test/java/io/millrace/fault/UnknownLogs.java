@@ -1,11 +1,11 @@
 package io.millrace.fault;
 
-import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.journal.StandaloneClusterStore;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.fault.power.AfterTheCut;
 import io.millrace.fault.power.DiskDiary;
-import io.millrace.storage.directory.LogDirectory;
-import io.millrace.storage.file.PartitionMetadataFile;
+import io.millrace.log.directory.LogDirectory;
+import io.millrace.log.file.PartitionMetadataFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

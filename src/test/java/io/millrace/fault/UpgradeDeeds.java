@@ -1,7 +1,7 @@
 package io.millrace.fault;
 
-import io.millrace.api.Features;
-import io.millrace.cluster.ChangeKind;
+import io.millrace.kafka.api.Features;
+import io.millrace.metadata.ChangeKind;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Clients;
 import io.millrace.testkit.FatJarNode;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node that is given the server.properties of a Kafka broker. */
 class KafkaServerPropertiesIT {
     private static final Path SERVER_PROPERTIES =
-            Path.of("src/test/resources/io/millrace/config/kafka-server.properties");
+            Path.of("src/test/resources/io/millrace/common/config/kafka-server.properties");
     private static final Duration PATIENCE = Await.PATIENCE;
 
     @Test

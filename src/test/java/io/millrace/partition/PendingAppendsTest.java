@@ -3,8 +3,8 @@ package io.millrace.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.OperationError;
-import io.millrace.storage.AppendOutcome;
-import io.millrace.storage.LogPosition;
+import io.millrace.log.AppendOutcome;
+import io.millrace.log.LogPosition;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.millrace.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.storage.RetentionHold.Span;
+import io.millrace.log.RetentionHold.Span;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,16 +2,16 @@ package io.millrace.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.RemoteLogRange;
+import io.millrace.metadata.RemoteLogRange;
 import io.millrace.common.SystemClock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.TopicConfig;
-import io.millrace.storage.LogFixture;
-import io.millrace.storage.PartitionLog;
-import io.millrace.storage.directory.LogManager;
-import io.millrace.storage.producer.AppendOrigin;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.LogFixture;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.producer.AppendOrigin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

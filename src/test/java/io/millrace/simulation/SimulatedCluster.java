@@ -1,6 +1,6 @@
 package io.millrace.simulation;
 
-import io.millrace.cluster.PartitionRegistration;
+import io.millrace.metadata.PartitionRegistration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

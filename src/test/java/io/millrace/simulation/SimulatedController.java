@@ -1,9 +1,9 @@
 package io.millrace.simulation;
 
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.controller.IsrMember;
-import io.millrace.cluster.controller.IsrOutcome;
-import io.millrace.cluster.controller.IsrProposal;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrMember;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.common.OperationError;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.millrace.simulation;
 
-import io.millrace.replica.FollowerState.EpochAndEnd;
+import io.millrace.partition.replica.FollowerState.EpochAndEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

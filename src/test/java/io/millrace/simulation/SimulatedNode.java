@@ -1,13 +1,13 @@
 package io.millrace.simulation;
 
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.controller.IsrOutcome;
-import io.millrace.cluster.controller.IsrProposal;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
 import io.millrace.common.TopicId;
-import io.millrace.replica.FetchPoint;
-import io.millrace.replica.FollowerState;
-import io.millrace.replica.FollowerState.EpochAndEnd;
-import io.millrace.replica.LeaderState;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.replica.FollowerState;
+import io.millrace.partition.replica.FollowerState.EpochAndEnd;
+import io.millrace.partition.replica.LeaderState;
 import io.millrace.simulation.SimulatedDisk.Entry;
 import java.util.ArrayList;
 import java.util.List;

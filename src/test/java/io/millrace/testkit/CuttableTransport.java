@@ -1,8 +1,8 @@
 package io.millrace.testkit;
 
-import io.millrace.replication.OutgoingMessage;
-import io.millrace.replication.ReceivedMessage;
-import io.millrace.replication.ReplicaTransport;
+import io.millrace.partition.replication.OutgoingMessage;
+import io.millrace.partition.replication.ReceivedMessage;
+import io.millrace.partition.replication.ReplicaTransport;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

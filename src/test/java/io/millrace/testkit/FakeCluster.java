@@ -1,11 +1,11 @@
 package io.millrace.testkit;
 
-import io.millrace.cluster.ChangeKind;
-import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.ClusterStore;
-import io.millrace.cluster.CommitOutcome;
-import io.millrace.cluster.Membership;
-import io.millrace.cluster.MetadataChange;
+import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.CommitOutcome;
+import io.millrace.metadata.Membership;
+import io.millrace.metadata.MetadataChange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

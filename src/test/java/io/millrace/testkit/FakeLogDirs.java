@@ -2,7 +2,7 @@ package io.millrace.testkit;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.service.node.LogDirService;
+import io.millrace.partition.logdir.LogDirService;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;

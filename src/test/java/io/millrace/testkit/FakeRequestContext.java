@@ -1,6 +1,6 @@
 package io.millrace.testkit;
 
-import io.millrace.api.RequestContext;
+import io.millrace.kafka.api.RequestContext;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Caller;
 import io.millrace.security.access.Operation;

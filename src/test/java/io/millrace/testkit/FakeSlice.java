@@ -1,6 +1,6 @@
 package io.millrace.testkit;
 
-import io.millrace.record.RecordSlice;
+import io.millrace.log.record.RecordSlice;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.millrace.testkit;
 
-import io.millrace.storage.file.FileOpener;
+import io.millrace.log.file.FileOpener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;

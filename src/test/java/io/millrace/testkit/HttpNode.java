@@ -1,8 +1,8 @@
 package io.millrace.testkit;
 
 import io.millrace.common.SystemClock;
-import io.millrace.config.BrokerConfig;
-import io.millrace.node.MillraceBroker;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.server.MillraceBroker;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,8 +1,8 @@
 package io.millrace.testkit;
 
-import io.millrace.coordinator.schema.SubjectName;
-import io.millrace.schema.ParsedSchema;
-import io.millrace.service.schema.SchemaLookup;
+import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.UUID;

@@ -4,7 +4,7 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.command.ListGroups;
-import io.millrace.service.group.GroupService;
+import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

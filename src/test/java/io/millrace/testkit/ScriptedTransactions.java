@@ -8,7 +8,7 @@ import io.millrace.coordinator.transaction.ListTransactions;
 import io.millrace.coordinator.transaction.ProducerIdentity;
 import io.millrace.coordinator.transaction.Transaction;
 import io.millrace.coordinator.transaction.TransactionState;
-import io.millrace.service.transaction.TransactionService;
+import io.millrace.coordinator.transaction.service.TransactionService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.millrace.worlds;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.schema.WireFormat;
+import io.millrace.feature.schemas.type.WireFormat;
 import io.millrace.testkit.HttpProbe.Answer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

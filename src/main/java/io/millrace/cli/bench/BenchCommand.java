@@ -7,7 +7,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.Clock;
-import io.millrace.config.Quantity;
+import io.millrace.common.config.Quantity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

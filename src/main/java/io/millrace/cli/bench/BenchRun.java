@@ -3,7 +3,7 @@ package io.millrace.cli.bench;
 import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.terminal.Console;
 import io.millrace.common.Clock;
-import io.millrace.logging.ProducerErrorCapture;
+import io.millrace.common.logging.ProducerErrorCapture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -1,6 +1,6 @@
 /**
  * Code shared by commands that connect to a broker: options, topic queries and start positions. May use cli.terminal,
- * common, config and security.keys.
+ * common, common.config and security.keys.
  */
 @NullMarked
 package io.millrace.cli.client;

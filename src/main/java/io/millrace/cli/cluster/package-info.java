@@ -1,6 +1,6 @@
 /**
- * The {@code cluster}, {@code broker} and {@code partition} commands. May use cli.client, cli.terminal, cluster.controller, cluster.journal,
- * cluster.quorum, common and security.keys.
+ * The {@code cluster}, {@code broker} and {@code partition} commands. May use cli.client, cli.terminal, metadata.controller, metadata.log,
+ * metadata.quorum, common and security.keys.
  */
 @NullMarked
 package io.millrace.cli.cluster;

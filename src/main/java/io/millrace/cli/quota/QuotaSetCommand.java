@@ -5,7 +5,7 @@ import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.text.Whitespace;
-import io.millrace.config.Quantity;
+import io.millrace.common.config.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

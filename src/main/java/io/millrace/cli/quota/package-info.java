@@ -1,5 +1,5 @@
 /**
- * The {@code quota} commands. May use cli.client, cli.terminal, common and config.
+ * The {@code quota} commands. May use cli.client, cli.terminal, common and common.config.
  */
 @NullMarked
 package io.millrace.cli.quota;

@@ -8,7 +8,7 @@ import io.millrace.cli.terminal.Console;
 import io.millrace.cli.terminal.DisplayFormat;
 import io.millrace.cli.terminal.ExitCode;
 import io.millrace.common.text.UnreadableTextException;
-import io.millrace.logging.ProducerErrorCapture;
+import io.millrace.common.logging.ProducerErrorCapture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

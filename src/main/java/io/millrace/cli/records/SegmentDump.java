@@ -1,13 +1,13 @@
 package io.millrace.cli.records;
 
 import io.millrace.cli.terminal.Console;
-import io.millrace.record.Compression;
-import io.millrace.record.ControlRecord;
-import io.millrace.record.CorruptRecordException;
-import io.millrace.record.LegacyRecordReader;
-import io.millrace.record.RecordBatch;
-import io.millrace.record.RecordHeader;
-import io.millrace.record.RecordReader;
+import io.millrace.log.record.Compression;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.LegacyRecordReader;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.millrace.cli.records;
 import io.millrace.cli.client.ClientErrors;
 import io.millrace.cli.terminal.CommandFailure;
 import io.millrace.cli.terminal.DisplayFormat;
-import io.millrace.logging.ProducerErrorCapture;
+import io.millrace.common.logging.ProducerErrorCapture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.Callback;

@@ -1,5 +1,5 @@
 /**
- * The {@code topic} commands. May use cli.client, cli.terminal, common and config.
+ * The {@code topic} commands. May use cli.client, cli.terminal, common and common.config.
  */
 @NullMarked
 package io.millrace.cli.topic;

@@ -1,13 +1,13 @@
 package io.millrace.cluster.hazelcast;
 
-import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.ClusterStore;
-import io.millrace.cluster.CommitOutcome;
-import io.millrace.cluster.CommitUnknownException;
-import io.millrace.cluster.MetadataChange;
-import io.millrace.cluster.journal.FileMetadataLog;
-import io.millrace.cluster.quorum.MetadataLogState;
-import io.millrace.cluster.quorum.Proposal;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.CommitOutcome;
+import io.millrace.metadata.CommitUnknownException;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.log.FileMetadataLog;
+import io.millrace.metadata.quorum.MetadataLogState;
+import io.millrace.metadata.quorum.Proposal;
 import io.millrace.common.Clock;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.ThreadingModel;

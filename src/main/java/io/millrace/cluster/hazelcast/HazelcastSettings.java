@@ -8,7 +8,7 @@ import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.SocketInterceptorConfig;
 import com.hazelcast.internal.util.AddressUtil;
-import io.millrace.cluster.ChangeKind;
+import io.millrace.metadata.ChangeKind;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

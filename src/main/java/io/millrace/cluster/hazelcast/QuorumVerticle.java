@@ -1,13 +1,13 @@
 package io.millrace.cluster.hazelcast;
 
-import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.journal.FileMetadataLog;
-import io.millrace.cluster.journal.NewerVersionException;
-import io.millrace.cluster.journal.QuorumCodec;
-import io.millrace.cluster.quorum.LegacyCpOrdering;
-import io.millrace.cluster.quorum.Message;
-import io.millrace.cluster.quorum.Proposal;
-import io.millrace.cluster.quorum.QuorumNode;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.log.FileMetadataLog;
+import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.metadata.log.QuorumCodec;
+import io.millrace.metadata.quorum.LegacyCpOrdering;
+import io.millrace.metadata.quorum.Message;
+import io.millrace.metadata.quorum.Proposal;
+import io.millrace.metadata.quorum.QuorumNode;
 import io.millrace.cluster.register.RegisterDriver;
 import io.millrace.common.BusAddress;
 import io.millrace.common.Clock;

@@ -1,6 +1,6 @@
 package io.millrace.cluster.hazelcast;
 
-import io.millrace.cluster.quorum.MetadataLogState;
+import io.millrace.metadata.quorum.MetadataLogState;
 
 /**
  * Whether a broker participates in the head register of the legacy protocol. To be removed with {@code

@@ -2,7 +2,7 @@ package io.millrace.cluster.hazelcast;
 
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
-import io.millrace.cluster.quorum.InitialVoters;
+import io.millrace.metadata.quorum.InitialVoters;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;

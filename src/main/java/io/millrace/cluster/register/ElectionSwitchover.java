@@ -1,7 +1,7 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -1,13 +1,13 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
-import io.millrace.cluster.quorum.Message.Append;
-import io.millrace.cluster.quorum.Message.Appended;
-import io.millrace.cluster.quorum.Message.Effective;
-import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.QuorumLog;
-import io.millrace.cluster.quorum.ReplicationRound;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.Message.Append;
+import io.millrace.metadata.quorum.Message.Appended;
+import io.millrace.metadata.quorum.Message.Effective;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
+import io.millrace.metadata.quorum.ReplicationRound;
 import io.millrace.cluster.register.Step.Replicating;
 import io.millrace.cluster.register.Step.Starting;
 import io.millrace.cluster.register.Step.SwappingStart;

@@ -1,11 +1,11 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
-import io.millrace.cluster.quorum.Message.Fetch;
-import io.millrace.cluster.quorum.MetadataLogState;
-import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.Message.Fetch;
+import io.millrace.metadata.quorum.MetadataLogState;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
 import io.millrace.cluster.register.HeadRegisterResult.Empty;
 import io.millrace.cluster.register.HeadRegisterResult.Holds;
 import io.millrace.cluster.register.HeadRegisterResult.Swapped;

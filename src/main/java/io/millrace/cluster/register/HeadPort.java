@@ -1,7 +1,7 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
 import java.util.Optional;
 
 /** Port to the head register. Each call results in exactly one call to {@link RegisterOrdering#onHead}. */

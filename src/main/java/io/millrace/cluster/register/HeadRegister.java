@@ -2,10 +2,10 @@ package io.millrace.cluster.register;
 
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.cp.IAtomicReference;
-import io.millrace.cluster.journal.NewerVersionException;
-import io.millrace.cluster.journal.QuorumCodec;
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
+import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.metadata.log.QuorumCodec;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
 import io.millrace.cluster.register.HeadRegisterResult.Empty;
 import io.millrace.cluster.register.HeadRegisterResult.Holds;
 import io.millrace.cluster.register.HeadRegisterResult.Lost;

@@ -1,6 +1,6 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Entry;
+import io.millrace.metadata.quorum.Entry;
 
 /** The result of a call to the head register. Immutable. */
 public sealed interface HeadRegisterResult {

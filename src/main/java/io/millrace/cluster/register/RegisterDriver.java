@@ -1,13 +1,13 @@
 package io.millrace.cluster.register;
 
 import com.hazelcast.core.HazelcastInstance;
-import io.millrace.cluster.journal.NewerVersionException;
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
-import io.millrace.cluster.quorum.InitialVoters;
-import io.millrace.cluster.quorum.LegacyCpOrdering;
-import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.metadata.log.NewerVersionException;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.InitialVoters;
+import io.millrace.metadata.quorum.LegacyCpOrdering;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,16 +1,16 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
-import io.millrace.cluster.quorum.InitialVoters;
-import io.millrace.cluster.quorum.LegacyCpOrdering;
-import io.millrace.cluster.quorum.Message;
-import io.millrace.cluster.quorum.Message.Appended;
-import io.millrace.cluster.quorum.Message.History;
-import io.millrace.cluster.quorum.Message.Promised;
-import io.millrace.cluster.quorum.Message.Refused;
-import io.millrace.cluster.quorum.Peers;
-import io.millrace.cluster.quorum.QuorumLog;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.InitialVoters;
+import io.millrace.metadata.quorum.LegacyCpOrdering;
+import io.millrace.metadata.quorum.Message;
+import io.millrace.metadata.quorum.Message.Appended;
+import io.millrace.metadata.quorum.Message.History;
+import io.millrace.metadata.quorum.Message.Promised;
+import io.millrace.metadata.quorum.Message.Refused;
+import io.millrace.metadata.quorum.Peers;
+import io.millrace.metadata.quorum.QuorumLog;
 import io.millrace.cluster.register.Step.Fetching;
 import io.millrace.cluster.register.Step.FetchingBase;
 import java.io.IOException;

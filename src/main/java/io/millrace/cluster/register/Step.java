@@ -1,9 +1,9 @@
 package io.millrace.cluster.register;
 
-import io.millrace.cluster.quorum.Entry;
-import io.millrace.cluster.quorum.EntryId;
-import io.millrace.cluster.quorum.ReplicationRound;
-import io.millrace.cluster.quorum.VoteTally;
+import io.millrace.metadata.quorum.Entry;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.ReplicationRound;
+import io.millrace.metadata.quorum.VoteTally;
 import java.util.Optional;
 
 /** The current step of a {@link RegisterOrdering}. Each step holds the state it needs. Owned by that node. */

@@ -4,7 +4,7 @@
  * once. A cluster that predates elections keeps using it until all its brokers support them. May depend on cluster,
  * cluster.quorum and cluster.journal.
  *
- * <p>Version 0.2 removes this package, along with {@link io.millrace.cluster.quorum.LegacyCpOrdering}, {@code RegisterMode}
+ * <p>Version 0.2 removes this package, along with {@link io.millrace.metadata.quorum.LegacyCpOrdering}, {@code RegisterMode}
  * and the duplicate message kinds in {@code QuorumCodec}. Such a cluster must be upgraded through version 0.1.
  */
 @NullMarked

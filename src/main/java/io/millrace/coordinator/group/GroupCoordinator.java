@@ -12,13 +12,13 @@ import io.millrace.coordinator.TimerKey;
 import io.millrace.coordinator.group.command.GroupCommand;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.migration.Groups;
-import io.millrace.coordinator.group.shared.ConsumerTimings;
-import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.MemberIds;
-import io.millrace.coordinator.group.shared.ShareTimings;
-import io.millrace.coordinator.group.shared.StreamsSettings;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.MemberIds;
+import io.millrace.coordinator.group.common.ShareTimings;
+import io.millrace.coordinator.group.common.StreamsSettings;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.random.RandomGenerator;
 
 /**

@@ -16,7 +16,7 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.coordinator.group.migration.Groups;
-import io.millrace.coordinator.group.shared.GroupErrors;
+import io.millrace.coordinator.group.common.GroupErrors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
 import io.millrace.coordinator.group.share.ShareGroup;
-import io.millrace.coordinator.group.shared.RebalanceCause;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.TopicCatalog;
 
 /** Bumps the epoch of a share group when its members or subscribed topics change. Owned by its coordinator. */
 final class ShareEpochs {

@@ -4,7 +4,7 @@ import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewNextGroups;
 import io.millrace.coordinator.group.command.ViewNextGroups.Queue;
 import io.millrace.coordinator.group.migration.Groups;
-import io.millrace.coordinator.group.shared.Group;
+import io.millrace.coordinator.group.common.Group;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

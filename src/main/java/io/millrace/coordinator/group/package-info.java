@@ -3,7 +3,7 @@
  * timer to its handler. Pure; owned by the worker of the group's coordinator shard. May use common, coordinator,
  * coordinator.group.assignor, coordinator.group.classic, coordinator.group.command, coordinator.group.consumer,
  * coordinator.group.event, coordinator.group.migration, coordinator.group.offset, coordinator.group.share,
- * coordinator.group.shared, coordinator.group.streams and coordinator.group.task.
+ * coordinator.group.common, coordinator.group.streams and coordinator.group.streams.task.
  */
 @NullMarked
 package io.millrace.coordinator.group;

@@ -1,9 +1,9 @@
 package io.millrace.coordinator.runtime;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.Clock;
 import io.millrace.coordinator.CoordinatorHeap;
 import io.millrace.partition.HostedPartitions;

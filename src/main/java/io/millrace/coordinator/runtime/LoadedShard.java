@@ -10,7 +10,7 @@ import io.millrace.coordinator.Coordinator;
 import io.millrace.coordinator.Decision;
 import io.millrace.coordinator.TimerKey;
 import io.millrace.partition.HostedPartition;
-import io.millrace.storage.AppendOutcome;
+import io.millrace.log.AppendOutcome;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.Coordinator;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
-import io.millrace.record.CorruptRecordException;
+import io.millrace.log.record.CorruptRecordException;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.io.IOException;

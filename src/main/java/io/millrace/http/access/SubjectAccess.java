@@ -1,12 +1,12 @@
 package io.millrace.http.access;
 
-import io.millrace.coordinator.schema.SubjectName;
+import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.RequiredPermissions;
 import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Access;
 import io.millrace.security.access.Operation;
-import io.millrace.service.schema.SchemaLookup;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import java.util.List;
 import java.util.Map;
 

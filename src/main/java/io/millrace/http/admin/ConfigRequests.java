@@ -1,12 +1,12 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.controller.AlterConfig;
-import io.millrace.cluster.controller.ConfigOperation;
-import io.millrace.config.ConfigValue;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.common.config.ConfigValue;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.BodySchema;
 import io.millrace.http.JsonFields;
-import io.millrace.http.bridge.ConfigChanges;
+import io.millrace.http.proxy.ConfigChanges;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import io.millrace.config.ConfigValue;
+import io.millrace.common.config.ConfigValue;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onCluster;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.config.HttpConfig;
+import io.millrace.common.config.HttpConfig;
 import io.millrace.http.RouteTable;
 import io.millrace.http.cluster.ScatterGather;
 import io.vertx.core.json.JsonArray;

@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
@@ -11,7 +11,7 @@ import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.service.group.GroupService;
+import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,10 +1,10 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.InternalTopics;
+import io.millrace.metadata.InternalTopics;
 import io.millrace.common.TopN;
 import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.ListGroups.ListedGroup;
-import io.millrace.coordinator.group.watch.GroupSummary;
+import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
@@ -12,9 +12,9 @@ import io.millrace.http.Page;
 import io.millrace.http.Problems;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.security.access.ResourceKind;
-import io.millrace.service.figures.UnavailablePartitions;
-import io.millrace.service.group.GroupDiagnostics;
-import io.millrace.service.group.GroupService;
+import io.millrace.monitoring.UnavailablePartitions;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

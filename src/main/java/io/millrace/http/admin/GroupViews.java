@@ -1,12 +1,12 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.ClusterImage;
+import io.millrace.metadata.ClusterImage;
 import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
 import io.millrace.coordinator.group.command.DescribeGroup;
 import io.millrace.coordinator.group.command.RebalanceHistory;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.watch.GroupSummary;
+import io.millrace.coordinator.group.monitor.GroupSummary;
 import io.millrace.http.CallerPermissions;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;

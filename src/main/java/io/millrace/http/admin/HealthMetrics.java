@@ -1,8 +1,8 @@
 package io.millrace.http.admin;
 
 import io.millrace.http.HealthCheck;
-import io.millrace.metrics.Exposition;
-import io.millrace.metrics.MetricsSource;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

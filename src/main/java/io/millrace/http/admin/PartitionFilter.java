@@ -1,7 +1,7 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.PartitionRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;

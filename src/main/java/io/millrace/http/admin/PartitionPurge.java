@@ -5,10 +5,10 @@ import io.millrace.common.TimestampOffset;
 import io.millrace.http.Problem;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.service.data.FetchIsolation;
-import io.millrace.service.data.OffsetService;
-import io.millrace.service.data.OffsetService.OffsetQuery;
-import io.millrace.service.data.PartitionRef;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 

@@ -1,8 +1,8 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.RemoteLogRange;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.RemoteLogRange;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ForwardedRequests;

@@ -3,13 +3,13 @@ package io.millrace.http.admin;
 import static io.millrace.http.RequiredPermissions.onTopic;
 import static io.millrace.security.access.Operation.DESCRIBE;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.RouteTable;
-import io.millrace.http.bridge.TopicViews;
+import io.millrace.http.proxy.TopicViews;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.service.figures.LogTimes;
+import io.millrace.monitoring.LogTimes;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

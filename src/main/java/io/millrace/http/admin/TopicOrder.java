@@ -1,6 +1,6 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiRequest;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;

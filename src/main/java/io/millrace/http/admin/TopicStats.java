@@ -1,14 +1,14 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.service.figures.BrokerDiagnostics;
-import io.millrace.service.figures.LocalReplicas;
-import io.millrace.service.figures.LocalReplicas.Replica;
-import io.millrace.service.figures.PartitionRates;
-import io.millrace.service.figures.PartitionRates.Rate;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.LocalReplicas;
+import io.millrace.monitoring.LocalReplicas.Replica;
+import io.millrace.monitoring.PartitionRates;
+import io.millrace.monitoring.PartitionRates.Rate;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

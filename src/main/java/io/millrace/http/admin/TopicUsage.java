@@ -1,8 +1,8 @@
 package io.millrace.http.admin;
 
-import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.InternalTopics;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.ActiveProducer;
 import io.millrace.common.Outcome;
 import io.millrace.common.RecordAmount;
@@ -10,11 +10,11 @@ import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.service.data.PartitionRef;
-import io.millrace.service.data.ProducerStateService;
-import io.millrace.service.figures.BrokerDiagnostics;
-import io.millrace.service.figures.PartitionRates.Rate;
-import io.millrace.service.group.GroupDiagnostics;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.partition.service.ProducerStateService;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.PartitionRates.Rate;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

@@ -1,13 +1,13 @@
 package io.millrace.http.alert;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.service.figures.QuorumStatus;
-import io.millrace.service.metadata.ConfigService;
+import io.millrace.monitoring.QuorumStatus;
+import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

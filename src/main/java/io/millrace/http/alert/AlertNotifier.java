@@ -1,10 +1,10 @@
 package io.millrace.http.alert;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.SocketErrorMessages;
-import io.millrace.config.AlertConfig;
-import io.millrace.service.metadata.ConfigService;
+import io.millrace.common.config.AlertConfig;
+import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,9 +1,9 @@
 package io.millrace.http.alert;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,11 +1,11 @@
 package io.millrace.http.audit;
 
-import io.millrace.audit.Activity;
-import io.millrace.audit.AuditAction;
-import io.millrace.audit.AuditKind;
-import io.millrace.audit.AuditOutcome;
-import io.millrace.audit.AuditedApi;
-import io.millrace.audit.Privilege;
+import io.millrace.security.audit.Activity;
+import io.millrace.security.audit.AuditAction;
+import io.millrace.security.audit.AuditKind;
+import io.millrace.security.audit.AuditOutcome;
+import io.millrace.security.audit.AuditedApi;
+import io.millrace.security.audit.Privilege;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;
 import io.vertx.core.json.JsonArray;

@@ -1,6 +1,6 @@
 package io.millrace.http.audit;
 
-import io.millrace.audit.AuditKind;
+import io.millrace.security.audit.AuditKind;
 import io.millrace.http.Endpoint;
 import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Operation;

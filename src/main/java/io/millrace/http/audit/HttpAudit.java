@@ -1,9 +1,9 @@
 package io.millrace.http.audit;
 
-import io.millrace.audit.AuditAction;
-import io.millrace.audit.AuditLog;
-import io.millrace.audit.AuditOutcome;
-import io.millrace.audit.AuditedCaller;
+import io.millrace.security.audit.AuditAction;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.audit.AuditOutcome;
+import io.millrace.security.audit.AuditedCaller;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;

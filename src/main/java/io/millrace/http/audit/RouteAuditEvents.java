@@ -1,12 +1,12 @@
 package io.millrace.http.audit;
 
-import io.millrace.audit.Activity;
-import io.millrace.audit.AuditAction;
-import io.millrace.audit.AuditKind;
-import io.millrace.audit.AuditOutcome;
-import io.millrace.audit.AuditedApi;
-import io.millrace.audit.ConfigChangeFormatter;
-import io.millrace.config.key.ConfigTable;
+import io.millrace.security.audit.Activity;
+import io.millrace.security.audit.AuditAction;
+import io.millrace.security.audit.AuditKind;
+import io.millrace.security.audit.AuditOutcome;
+import io.millrace.security.audit.AuditedApi;
+import io.millrace.security.audit.ConfigChangeFormatter;
+import io.millrace.common.config.key.ConfigTable;
 import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Operation;
 import io.millrace.security.access.ResourceKind;

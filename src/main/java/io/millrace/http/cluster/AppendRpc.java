@@ -1,10 +1,10 @@
 package io.millrace.http.cluster;
 
 import io.millrace.common.Outcome;
-import io.millrace.peer.PeerCodec;
-import io.millrace.peer.PeerRequest;
-import io.millrace.service.data.AppendCommand;
-import io.millrace.service.data.AppendReply;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.partition.service.AppendCommand;
+import io.millrace.partition.service.AppendReply;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

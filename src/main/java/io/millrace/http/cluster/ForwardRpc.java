@@ -2,8 +2,8 @@ package io.millrace.http.cluster;
 
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
-import io.millrace.peer.PeerCodec;
-import io.millrace.peer.PeerRequest;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.io.DataInput;

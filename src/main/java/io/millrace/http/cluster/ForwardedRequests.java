@@ -10,7 +10,7 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.access.CallerHeaders;
-import io.millrace.peer.PeerCalls;
+import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.security.access.AclAuthorizer;
 import io.millrace.security.access.Caller;
 import io.vertx.core.Future;

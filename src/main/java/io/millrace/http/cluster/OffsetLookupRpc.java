@@ -1,11 +1,11 @@
 package io.millrace.http.cluster;
 
 import io.millrace.common.TimestampOffset;
-import io.millrace.peer.PeerCodec;
-import io.millrace.peer.PeerRequest;
-import io.millrace.service.data.FetchIsolation;
-import io.millrace.service.data.OffsetService.OffsetQuery;
-import io.millrace.service.data.PartitionRef;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -3,9 +3,9 @@ package io.millrace.http.cluster;
 import io.millrace.common.Outcome;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.service.data.FetchIsolation;
-import io.millrace.service.data.OffsetService.OffsetQuery;
-import io.millrace.service.data.PartitionRef;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 
 /**

@@ -1,7 +1,7 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.PartitionRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.millrace.http.cluster;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
-import io.millrace.peer.PeerCodec;
+import io.millrace.cluster.rpc.PeerCodec;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

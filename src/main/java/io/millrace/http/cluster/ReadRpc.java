@@ -2,11 +2,11 @@ package io.millrace.http.cluster;
 
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Outcome;
-import io.millrace.peer.PeerCodec;
-import io.millrace.peer.PeerRequest;
-import io.millrace.service.data.FetchCommand;
-import io.millrace.service.data.FetchCommand.PartitionRead;
-import io.millrace.service.data.FetchIsolation;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

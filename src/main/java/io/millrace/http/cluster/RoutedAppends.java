@@ -1,13 +1,13 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.http.cluster.PartitionsByLeader.Place;
-import io.millrace.peer.PeerCalls;
-import io.millrace.peer.PeerRequest;
-import io.millrace.service.data.AppendCommand;
-import io.millrace.service.data.AppendReply;
-import io.millrace.service.data.ProduceService;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.partition.service.AppendCommand;
+import io.millrace.partition.service.AppendReply;
+import io.millrace.partition.service.ProduceService;
 import io.vertx.core.Future;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Outcome;
 import io.millrace.http.cluster.PartitionsByLeader.Place;
-import io.millrace.peer.PeerCalls;
-import io.millrace.service.data.OffsetService;
-import io.millrace.service.data.OffsetService.OffsetQuery;
-import io.millrace.service.data.PartitionRef;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 
 /** Routes offset lookups to the partition leaders. Thread-safe because it has no state of its own. */

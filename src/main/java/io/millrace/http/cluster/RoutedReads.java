@@ -1,17 +1,17 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.cluster.PartitionsByLeader.Place;
-import io.millrace.peer.PeerCalls;
-import io.millrace.record.RecordSlice;
-import io.millrace.service.data.FetchCommand;
-import io.millrace.service.data.FetchCommand.PartitionRead;
-import io.millrace.service.data.FetchService;
-import io.millrace.service.data.FetchedPartition;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.FetchedPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;

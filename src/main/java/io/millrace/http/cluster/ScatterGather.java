@@ -1,10 +1,10 @@
 package io.millrace.http.cluster;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;

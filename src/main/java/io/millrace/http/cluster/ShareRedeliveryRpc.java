@@ -1,8 +1,8 @@
 package io.millrace.http.cluster;
 
-import io.millrace.peer.PeerCodec;
-import io.millrace.peer.PeerRequest;
-import io.millrace.share.SharePartitionId;
+import io.millrace.cluster.rpc.PeerCodec;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.feature.queues.partition.SharePartitionId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.millrace.http.consumers;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.TopicPartition;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.HttpMemory;
@@ -13,8 +13,8 @@ import io.millrace.http.cluster.RoutedOffsets;
 import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.http.records.RecordArray;
-import io.millrace.service.group.GroupService;
-import io.millrace.service.schema.SchemaLookup;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

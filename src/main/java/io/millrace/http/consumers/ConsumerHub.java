@@ -1,6 +1,6 @@
 package io.millrace.http.consumers;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.Clock;
 import io.millrace.http.ApiHandler;
 import io.millrace.http.ApiReply;
@@ -15,9 +15,9 @@ import io.millrace.http.cluster.RoutedReads;
 import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.cluster.ScatterGather;
 import io.millrace.http.cluster.ScatterGather.Answers;
-import io.millrace.http.shares.ShareHub;
-import io.millrace.service.group.GroupService;
-import io.millrace.service.schema.SchemaLookup;
+import io.millrace.feature.queues.http.share.ShareHub;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

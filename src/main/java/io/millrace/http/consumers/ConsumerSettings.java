@@ -12,7 +12,7 @@ import io.millrace.http.JsonFields;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.records.EmbeddedFormat;
-import io.millrace.service.data.FetchIsolation;
+import io.millrace.partition.service.FetchIsolation;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -4,7 +4,7 @@ import io.millrace.common.memory.HeapAccount;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.cluster.ScatterGather;
-import io.millrace.http.shares.ShareHub;
+import io.millrace.feature.queues.http.share.ShareHub;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;

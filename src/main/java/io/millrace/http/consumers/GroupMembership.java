@@ -1,20 +1,20 @@
 package io.millrace.http.consumers;
 
-import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.group.command.ConsumerGroupHeartbeat;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.schema.SubjectName;
+import io.millrace.feature.schemas.coordinator.SubjectName;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.Problems;
 import io.millrace.http.RoutePermission;
 import io.millrace.http.access.SubjectAccess;
 import io.millrace.security.access.Operation;
-import io.millrace.service.group.GroupService;
+import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

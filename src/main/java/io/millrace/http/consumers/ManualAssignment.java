@@ -1,6 +1,6 @@
 package io.millrace.http.consumers;
 
-import io.millrace.cluster.ClusterView;
+import io.millrace.metadata.ClusterView;
 import io.millrace.common.TopicPartition;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.millrace.http.consumers;
 
-import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicPartition;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.JsonFields;

@@ -9,7 +9,7 @@ import io.millrace.http.ErrorFormat;
 import io.millrace.http.JsonFields;
 import io.millrace.http.MediaTypes;
 import io.millrace.http.Problems;
-import io.millrace.service.group.GroupService;
+import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -4,7 +4,7 @@ import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.http.Problems;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.service.group.GroupService;
+import io.millrace.coordinator.group.service.GroupService;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.millrace.http.decoding;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.millrace.schema.ParsedSchema;
-import io.millrace.schema.SchemaTag;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.SchemaTag;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.millrace.http.decoding;
 
-import io.millrace.schema.SchemaTag;
+import io.millrace.feature.schemas.type.SchemaTag;
 
 /** Signals that a record cannot be decoded until its schema is fetched. Caught by the code that fetches schemas. */
 public final class SchemaNotLoadedException extends RuntimeException {

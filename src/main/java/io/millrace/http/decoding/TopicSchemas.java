@@ -1,9 +1,9 @@
 package io.millrace.http.decoding;
 
-import io.millrace.schema.FramedPayload;
-import io.millrace.schema.SchemaTag;
-import io.millrace.schema.WireFormat;
-import io.millrace.service.schema.SchemaLookup;
+import io.millrace.feature.schemas.type.FramedPayload;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.feature.schemas.service.SchemaLookup;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.Map;

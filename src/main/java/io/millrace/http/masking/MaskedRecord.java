@@ -1,8 +1,8 @@
 package io.millrace.http.masking;
 
-import io.millrace.filter.CandidateRecord;
+import io.millrace.log.filter.CandidateRecord;
 import io.millrace.http.decoding.DecodedRecord;
-import io.millrace.record.RecordHeader;
+import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.millrace.http.masking;
 
-import io.millrace.cluster.ClusterView;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.text.FieldNames;
-import io.millrace.filter.CandidateRecord;
-import io.millrace.filter.RecordFilter;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.filter.RecordFilter;
 import io.millrace.http.CallerPermissions;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;

@@ -1,9 +1,9 @@
 package io.millrace.http.quota;
 
 import io.millrace.common.Clock;
-import io.millrace.quota.ClientQuotas.Share;
-import io.millrace.quota.QuotaMeters;
-import io.millrace.quota.QuotaMeters.Use;
+import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.security.quota.QuotaMeters;
+import io.millrace.security.quota.QuotaMeters.Use;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

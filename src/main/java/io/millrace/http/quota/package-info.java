@@ -1,6 +1,6 @@
 /**
- * The quota HTTP API: configured quotas, their usage, and throttled clients. May use common, config, http,
- * http.cluster, quota, security.access and service.metadata.
+ * The quota HTTP API: configured quotas, their usage, and throttled clients. May use common, common.config, http,
+ * http.cluster, security.quota, security.access and metadata.service.
  */
 @NullMarked
 package io.millrace.http.quota;

@@ -1,6 +1,6 @@
 package io.millrace.http.records;
 
-import io.millrace.record.RecordHeader;
+import io.millrace.log.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

@@ -11,7 +11,7 @@ import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.StrimziValidation;
-import io.millrace.record.RecordHeader;
+import io.millrace.log.record.RecordHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

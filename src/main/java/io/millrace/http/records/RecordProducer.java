@@ -1,16 +1,16 @@
 package io.millrace.http.records;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.config.TopicConfig;
+import io.millrace.common.config.TopicConfig;
 import io.millrace.http.cluster.RoutedAppends;
-import io.millrace.record.RecordBatch;
-import io.millrace.record.RecordBatchBuilder;
-import io.millrace.service.data.AppendCommand;
-import io.millrace.service.data.AppendReply;
-import io.millrace.service.metadata.ConfigService;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.partition.service.AppendCommand;
+import io.millrace.partition.service.AppendReply;
+import io.millrace.metadata.service.ConfigService;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
-import io.millrace.record.RecordHeader;
+import io.millrace.log.record.RecordHeader;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

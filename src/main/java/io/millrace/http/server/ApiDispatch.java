@@ -1,6 +1,6 @@
 package io.millrace.http.server;
 
-import io.millrace.audit.AuditedCaller;
+import io.millrace.security.audit.AuditedCaller;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Endpoint;

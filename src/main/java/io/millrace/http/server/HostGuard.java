@@ -1,6 +1,6 @@
 package io.millrace.http.server;
 
-import io.millrace.config.HttpConfig;
+import io.millrace.common.config.HttpConfig;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
 import io.vertx.core.http.HttpServerRequest;

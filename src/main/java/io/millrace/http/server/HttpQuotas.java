@@ -2,9 +2,9 @@ package io.millrace.http.server;
 
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;
-import io.millrace.quota.ClientQuotas.Limit;
-import io.millrace.quota.QuotaKind;
-import io.millrace.quota.QuotaMeters;
+import io.millrace.security.quota.ClientQuotas.Limit;
+import io.millrace.security.quota.QuotaKind;
+import io.millrace.security.quota.QuotaMeters;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;

@@ -1,11 +1,11 @@
 package io.millrace.http.server;
 
-import io.millrace.audit.AuditLog;
+import io.millrace.security.audit.AuditLog;
 import io.millrace.http.HealthCheck;
 import io.millrace.http.RouteTable;
 import io.millrace.http.access.HttpAccess;
 import io.millrace.http.audit.HttpAudit;
-import io.millrace.quota.QuotaMeters;
+import io.millrace.security.quota.QuotaMeters;
 import io.millrace.security.access.AclAuthorizer;
 import java.util.List;
 import java.util.Optional;

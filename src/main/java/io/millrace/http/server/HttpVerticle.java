@@ -2,7 +2,7 @@ package io.millrace.http.server;
 
 import io.millrace.common.ListenException;
 import io.millrace.common.SystemClock;
-import io.millrace.config.HttpConfig;
+import io.millrace.common.config.HttpConfig;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;

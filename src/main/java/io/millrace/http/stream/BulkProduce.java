@@ -1,6 +1,6 @@
 package io.millrace.http.stream;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.text.UnreadableTextException;
 import io.millrace.common.text.Utf8Transcoder;
 import io.millrace.http.BodyCharset;

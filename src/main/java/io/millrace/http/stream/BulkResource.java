@@ -13,7 +13,7 @@ import io.millrace.http.RouteTable;
 import io.millrace.http.StreamRoute;
 import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.RecordProducer;
-import io.millrace.service.metadata.TopicAutoCreation;
+import io.millrace.metadata.service.TopicAutoCreation;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,6 +1,6 @@
 package io.millrace.http.stream;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.http.Problem;
 import io.millrace.http.ProblemCode;

@@ -1,14 +1,14 @@
 package io.millrace.http.stream;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.http.ProblemCode;
 import io.millrace.http.Problems;
 import io.millrace.http.QueryParameters;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.cluster.OffsetSelector;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.service.data.FetchIsolation;
-import io.millrace.service.data.PartitionRef;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.PartitionRef;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import java.util.ArrayList;

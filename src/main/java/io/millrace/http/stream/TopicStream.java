@@ -1,6 +1,6 @@
 package io.millrace.http.stream;
 
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.http.HttpMemory;
@@ -16,9 +16,9 @@ import io.millrace.http.records.EmbeddedFormat;
 import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordWriter;
-import io.millrace.service.data.FetchCommand;
-import io.millrace.service.data.FetchCommand.PartitionRead;
-import io.millrace.service.data.FetchIsolation;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package io.millrace.partition.flush;
 
-import io.millrace.storage.FlushTicket;
+import io.millrace.log.FlushTicket;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.millrace.partition.flush;
 
-import io.millrace.config.TopicConfig;
-import io.millrace.storage.FlushPolicy;
-import io.millrace.storage.FlushTicket;
-import io.millrace.storage.PartitionLog;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.FlushPolicy;
+import io.millrace.log.FlushTicket;
+import io.millrace.log.PartitionLog;
 import java.util.Optional;
 
 /**

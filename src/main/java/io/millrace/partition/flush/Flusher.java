@@ -1,6 +1,6 @@
 package io.millrace.partition.flush;
 
-import io.millrace.metrics.FlushMeter;
+import io.millrace.common.metrics.FlushMeter;
 import io.millrace.partition.waiting.BlockingPool;
 import io.vertx.core.Future;
 import java.io.IOException;

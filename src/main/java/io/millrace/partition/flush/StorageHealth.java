@@ -3,7 +3,7 @@ package io.millrace.partition.flush;
 import io.millrace.common.EmbeddedMessage;
 import io.millrace.common.FileErrorMessages;
 import io.millrace.common.OperationError;
-import io.millrace.storage.PartitionLog;
+import io.millrace.log.PartitionLog;
 import java.io.IOException;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,11 +1,11 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Clock;
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.HousekeepingConfig;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.HousekeepingConfig;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.storage.directory.LogManager;
+import io.millrace.log.directory.LogManager;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,11 +1,11 @@
 package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Clock;
-import io.millrace.config.HousekeepingConfig;
+import io.millrace.common.config.HousekeepingConfig;
 import io.millrace.partition.waiting.BlockingPool;
-import io.millrace.storage.LogScrub;
-import io.millrace.storage.PartitionLog;
-import io.millrace.storage.directory.LogManager;
+import io.millrace.log.LogScrub;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;

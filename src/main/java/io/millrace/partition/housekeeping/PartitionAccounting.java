@@ -1,9 +1,9 @@
 package io.millrace.partition.housekeeping;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.TopicRegistration;
-import io.millrace.cluster.controller.placement.PartitionFootprint;
-import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.placement.PartitionFootprint;
+import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.TopicId;
 import io.millrace.common.memory.HeapAccount;
 import io.millrace.partition.ImageDiff;

@@ -1,7 +1,7 @@
 package io.millrace.partition.housekeeping;
 
-import io.millrace.cluster.ClusterImage;
-import io.millrace.cluster.runtime.ImageListener;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.partition.PartitionVerticles;
 import io.vertx.core.Future;
 import java.util.function.ToIntFunction;

@@ -1,7 +1,7 @@
 /**
  * Background maintenance of a broker's partitions: compaction, scrubbing, moves between log directories, and scaling
- * the number of owners. May use cluster, cluster.controller.placement, cluster.runtime, common, common.memory, config,
- * partition, partition.waiting, storage, storage.compaction and storage.directory.
+ * the number of owners. May use metadata, metadata.controller.placement, metadata.runtime, common, common.memory, common.config,
+ * partition, partition.waiting, log, log.compaction and log.directory.
  */
 @NullMarked
 package io.millrace.partition.housekeeping;

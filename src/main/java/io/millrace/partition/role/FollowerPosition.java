@@ -1,7 +1,7 @@
 package io.millrace.partition.role;
 
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.replica.FetchPoint;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.partition.replica.FetchPoint;
 
 /**
  * A follower's state, as needed by the replica fetcher. Immutable; the owner publishes a new one on each change.

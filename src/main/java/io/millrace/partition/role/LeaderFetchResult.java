@@ -1,6 +1,6 @@
 package io.millrace.partition.role;
 
-import io.millrace.replica.FetchPoint;
+import io.millrace.partition.replica.FetchPoint;
 import java.nio.ByteBuffer;
 
 /**

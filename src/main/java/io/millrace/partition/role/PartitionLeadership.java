@@ -1,6 +1,6 @@
 package io.millrace.partition.role;
 
-import io.millrace.cluster.PartitionRegistration;
+import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicPartition;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.millrace.partition.role;
 
-import io.millrace.replica.FollowerState;
-import io.millrace.replica.LeaderState;
+import io.millrace.partition.replica.FollowerState;
+import io.millrace.partition.replica.LeaderState;
 
 /**
  * This broker's role for a partition in one leader epoch. The role and its state are owned by the partition's context.

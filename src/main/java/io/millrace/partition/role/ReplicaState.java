@@ -2,9 +2,9 @@ package io.millrace.partition.role;
 
 import io.millrace.common.Invariants;
 import io.millrace.common.OperationError;
-import io.millrace.replica.FollowerState;
-import io.millrace.replica.LeaderState;
-import io.millrace.storage.PartitionLog;
+import io.millrace.partition.replica.FollowerState;
+import io.millrace.partition.replica.LeaderState;
+import io.millrace.log.PartitionLog;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 /**
  * A replica's role in a leader epoch, leader or follower, and how a follower applies its leader's fetch responses. May
- * use cluster, common, config, partition.flush, record, replica, storage and storage.producer.
+ * use metadata, common, common.config, partition.flush, log.record, partition.replica, log and log.producer.
  */
 @NullMarked
 package io.millrace.partition.role;

@@ -1,7 +1,7 @@
 package io.millrace.partition.waiting;
 
 import io.millrace.common.OperationError;
-import io.millrace.storage.LogPosition;
+import io.millrace.log.LogPosition;
 import java.util.Optional;
 
 /**

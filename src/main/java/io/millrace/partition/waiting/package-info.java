@@ -1,6 +1,6 @@
 /**
  * Waiting on partitions, and delivering results on the waiter's context: parked fetches, timers and blocking file I/O.
- * May use common and storage.
+ * May use common and log.
  */
 @NullMarked
 package io.millrace.partition.waiting;

@@ -1,7 +1,7 @@
 package io.millrace.security.issuer;
 
 import io.millrace.common.Clock;
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.PortConfig;
 import io.millrace.security.keys.UnusableKeysException;
 import io.millrace.security.token.IdentityProviderConfig;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package io.millrace.security.tls;
 
 import io.millrace.common.Secret;
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.PortConfig;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.KeySource;

@@ -1,7 +1,7 @@
 package io.millrace.security.token;
 
 import io.millrace.common.Secret;
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.PortConfig;
 import io.millrace.security.keys.KeySource;
 import java.net.URI;
 import java.net.URISyntaxException;

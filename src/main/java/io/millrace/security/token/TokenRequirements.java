@@ -1,6 +1,6 @@
 package io.millrace.security.token;
 
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.PortConfig;
 import java.util.List;
 import java.util.Optional;
 

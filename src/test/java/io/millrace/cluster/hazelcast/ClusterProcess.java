@@ -1,10 +1,10 @@
 package io.millrace.cluster.hazelcast;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.CommitOutcome.Committed;
-import io.millrace.cluster.MetadataChange;
-import io.millrace.cluster.MetadataChange.BrokerRegistered;
-import io.millrace.cluster.journal.FileMetadataLog;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.CommitOutcome.Committed;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.log.FileMetadataLog;
 import io.millrace.common.SystemClock;
 import io.millrace.testkit.Await;
 import io.vertx.core.Vertx;

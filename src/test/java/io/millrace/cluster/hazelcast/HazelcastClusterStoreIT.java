@@ -2,11 +2,11 @@ package io.millrace.cluster.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.MetadataChange.BrokerRegistered;
-import io.millrace.cluster.MetadataChange.ClusterNamed;
-import io.millrace.cluster.MetadataChange.ProducerIdsClaimed;
-import io.millrace.cluster.journal.StandaloneClusterStore;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.log.StandaloneClusterStore;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.FreePorts;
 import java.io.IOException;

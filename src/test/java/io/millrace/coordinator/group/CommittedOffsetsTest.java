@@ -17,7 +17,7 @@ import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.event.CommittedOffset;
 import io.millrace.coordinator.group.offset.CommittedOffsets;
 import io.millrace.coordinator.group.offset.OffsetExpiry;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group;
 
 import io.millrace.common.TopicId;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -8,12 +8,12 @@ import io.millrace.coordinator.TestHeap;
 import io.millrace.coordinator.group.command.VerifyTransaction;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.GroupEventCodec;
-import io.millrace.coordinator.group.shared.ConsumerTimings;
-import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.ShareTimings;
-import io.millrace.coordinator.group.shared.StreamsGroupConfig;
-import io.millrace.coordinator.group.shared.StreamsSettings;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.ShareTimings;
+import io.millrace.coordinator.group.common.StreamsGroupConfig;
+import io.millrace.coordinator.group.common.StreamsSettings;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.Random;
 
 /** A coordinator of groups that is run by hand. Owned by one test. */

@@ -14,7 +14,7 @@ import io.millrace.coordinator.group.command.ShareGroupHeartbeat;
 import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.millrace.coordinator.group.command.ViewGroups;
 import io.millrace.coordinator.group.command.ViewGroups.GroupView;
 import io.millrace.coordinator.group.command.ViewGroups.PositionView;
 import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.coordinator.group.command.OffsetTransaction;
 import io.millrace.coordinator.group.command.TransactionVerified;
 import io.millrace.coordinator.group.command.VerifyTransaction;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import io.millrace.testkit.Seeds;
 import java.util.HashMap;
 import java.util.List;

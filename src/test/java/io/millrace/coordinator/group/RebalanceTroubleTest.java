@@ -3,7 +3,7 @@ package io.millrace.coordinator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.coordinator.group.command.RebalanceHistory;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

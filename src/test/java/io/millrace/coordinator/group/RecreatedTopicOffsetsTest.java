@@ -15,7 +15,7 @@ import io.millrace.coordinator.group.command.OffsetTransaction;
 import io.millrace.coordinator.group.command.TransactionVerified;
 import io.millrace.coordinator.group.command.VerifyTransaction;
 import io.millrace.coordinator.group.command.ViewGroups;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

@@ -4,7 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.CoordinatorDriver.Pending;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

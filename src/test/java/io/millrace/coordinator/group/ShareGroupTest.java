@@ -23,7 +23,7 @@ import io.millrace.coordinator.group.command.ShareStateDeleted;
 import io.millrace.coordinator.group.command.ShareStateInitialized;
 import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.ShareGroupEvent.SharedTopic;
-import io.millrace.coordinator.group.shared.GroupSettings;
+import io.millrace.coordinator.group.common.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

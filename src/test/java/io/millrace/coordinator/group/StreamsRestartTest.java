@@ -2,10 +2,10 @@ package io.millrace.coordinator.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.coordinator.group.shared.ConsumerTimings;
-import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.StreamsGroupConfig;
-import io.millrace.coordinator.group.task.TaskId;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.StreamsGroupConfig;
+import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

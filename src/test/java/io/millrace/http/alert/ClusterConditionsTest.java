@@ -2,15 +2,15 @@ package io.millrace.http.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.BrokerRegistration;
-import io.millrace.cluster.BrokerRegistration.State;
-import io.millrace.cluster.ClusterState;
-import io.millrace.cluster.MetadataChange;
-import io.millrace.cluster.MetadataChange.BrokerRegistered;
-import io.millrace.cluster.MetadataChange.PartitionChanged;
-import io.millrace.cluster.MetadataChange.TopicCreated;
-import io.millrace.cluster.PartitionRegistration;
-import io.millrace.cluster.TopicRegistration;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.BrokerRegistration.State;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicId;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

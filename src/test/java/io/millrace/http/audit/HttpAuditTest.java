@@ -11,9 +11,9 @@ import static io.millrace.security.access.Operation.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.audit.AuditLog;
-import io.millrace.audit.AuditedCaller;
-import io.millrace.config.BrokerConfig;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.audit.AuditedCaller;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.ApiRequest;
 import io.millrace.http.Problem;

@@ -2,7 +2,7 @@ package io.millrace.http.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.config.BrokerConfig;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RouteTable;
 import io.millrace.http.server.HttpServerState;

@@ -2,7 +2,7 @@ package io.millrace.http.consumers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.ClusterState;
+import io.millrace.metadata.ClusterState;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
@@ -11,8 +11,8 @@ import io.millrace.coordinator.group.command.ListGroups;
 import io.millrace.coordinator.group.command.OffsetFetch;
 import io.millrace.http.JsonFields;
 import io.millrace.http.cluster.RoutedOffsets;
-import io.millrace.peer.EventBusPeerCalls;
-import io.millrace.service.group.GroupService;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.testkit.FakeDataServices;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

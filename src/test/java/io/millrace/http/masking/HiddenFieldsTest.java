@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.millrace.common.text.FieldNames;
-import io.millrace.record.RecordHeader;
+import io.millrace.log.record.RecordHeader;
 import io.millrace.testkit.Seeds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

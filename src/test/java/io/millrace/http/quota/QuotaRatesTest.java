@@ -2,11 +2,11 @@ package io.millrace.http.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.quota.ClientQuotas;
-import io.millrace.quota.ClientQuotas.Limit;
-import io.millrace.quota.QuotaChange;
-import io.millrace.quota.QuotaKind;
-import io.millrace.quota.QuotaMeters;
+import io.millrace.security.quota.ClientQuotas;
+import io.millrace.security.quota.ClientQuotas.Limit;
+import io.millrace.security.quota.QuotaChange;
+import io.millrace.security.quota.QuotaKind;
+import io.millrace.security.quota.QuotaMeters;
 import io.millrace.testkit.ManualClock;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Secret;
-import io.millrace.config.BrokerConfig;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RequiredPermissions;

@@ -3,8 +3,8 @@ package io.millrace.http.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.Secret;
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.PortConfig;
 import io.millrace.http.ApiReply;
 import io.millrace.http.HttpMemory;
 import io.millrace.http.RequiredPermissions;

@@ -2,7 +2,7 @@ package io.millrace.partition.housekeeping;
 
 import io.millrace.common.Clock;
 import io.millrace.common.SystemClock;
-import io.millrace.config.BrokerConfig;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.GatedDisk;
 import io.millrace.testkit.HostedNode;

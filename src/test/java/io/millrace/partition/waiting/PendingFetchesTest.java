@@ -2,7 +2,7 @@ package io.millrace.partition.waiting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.storage.LogPosition;
+import io.millrace.log.LogPosition;
 import io.millrace.testkit.Await;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;

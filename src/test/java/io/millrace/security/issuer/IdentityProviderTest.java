@@ -3,8 +3,8 @@ package io.millrace.security.issuer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.SystemClock;
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.PortConfig;
 import io.millrace.testkit.Await;
 import io.millrace.testkit.Mint;
 import io.vertx.core.Handler;

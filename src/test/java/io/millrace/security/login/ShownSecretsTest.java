@@ -3,11 +3,11 @@ package io.millrace.security.login;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.cluster.MetadataChange;
-import io.millrace.cluster.controller.UserChange;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.controller.UserChange;
 import io.millrace.common.Secret;
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.Listener;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.Listener;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.tls.LoadedKeys;

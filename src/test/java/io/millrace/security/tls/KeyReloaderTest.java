@@ -3,8 +3,8 @@ package io.millrace.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.common.SystemClock;
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.Listener;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.Listener;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.millrace.security.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.config.BrokerConfig;
+import io.millrace.common.config.BrokerConfig;
 import io.millrace.security.keys.CertificateAuthority;
 import io.millrace.security.keys.Identity;
 import io.millrace.security.keys.UnusableKeysException;

@@ -3,8 +3,8 @@ package io.millrace.security.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.millrace.config.BrokerConfig;
-import io.millrace.config.PortConfig;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.PortConfig;
 import io.millrace.testkit.Mint;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

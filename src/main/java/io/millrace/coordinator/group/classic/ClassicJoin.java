@@ -7,10 +7,10 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.MemberIds;
-import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.MemberIds;
+import io.millrace.coordinator.group.common.RebalanceCause;
 import java.util.Optional;
 
 /** Handles JoinGroup for classic groups, from new and existing members. Stateless; mutates the groups of its worker. */

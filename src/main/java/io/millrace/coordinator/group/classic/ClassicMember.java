@@ -13,7 +13,7 @@ import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.MemberProtocol;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.common.GroupSizes;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.millrace.coordinator.group.classic;
 
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
-import io.millrace.coordinator.group.shared.GroupErrors;
+import io.millrace.coordinator.group.common.GroupErrors;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package io.millrace.coordinator.group.classic;
 import io.millrace.common.Invariants;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.ClassicGroupSnapshot;
-import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.common.GroupSizes;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -4,9 +4,9 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupSettings;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
 import java.util.List;
 
 /**

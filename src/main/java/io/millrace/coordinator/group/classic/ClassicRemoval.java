@@ -3,9 +3,9 @@ package io.millrace.coordinator.group.classic;
 import io.millrace.common.OperationError;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupErrors;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
 
 /** Removes a member, for any reason, and completes its pending responses. Stateless. */
 public final class ClassicRemoval {

@@ -7,7 +7,7 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.Heartbeat;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.common.RebalanceCause;
 import java.util.Optional;
 
 /** Handles heartbeats and session timeouts of classic members. Stateless; mutates the groups of its worker. */

@@ -6,7 +6,7 @@ import io.millrace.coordinator.ReplyToken;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.OpaqueBytes;
-import io.millrace.coordinator.group.shared.GroupTimer;
+import io.millrace.coordinator.group.common.GroupTimer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

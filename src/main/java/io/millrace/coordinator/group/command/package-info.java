@@ -1,7 +1,7 @@
 /**
  * The requests that clients and other brokers send to the group coordinator. Each command is a record with a nested
  * reply type; errors are returned as values. May use common, coordinator, coordinator.group.event and
- * coordinator.group.task.
+ * coordinator.group.streams.task.
  */
 @NullMarked
 package io.millrace.coordinator.group.command;

@@ -9,9 +9,9 @@ import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.CurrentAssignment;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.TopicPartitions;
-import io.millrace.coordinator.group.shared.ConsumerTimings;
-import io.millrace.coordinator.group.shared.RebalanceCause;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.List;
 import java.util.Optional;
 

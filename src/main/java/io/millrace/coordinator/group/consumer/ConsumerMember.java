@@ -4,7 +4,7 @@ import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.CurrentAssignment;
-import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.common.GroupSizes;
 
 /**
  * A member of a consumer group. Immutable.

@@ -6,7 +6,7 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.command.OffsetCommit;
 import io.millrace.coordinator.group.event.CurrentAssignment;
-import io.millrace.coordinator.group.shared.GroupErrors;
+import io.millrace.coordinator.group.common.GroupErrors;
 import java.util.Optional;
 import java.util.OptionalInt;
 

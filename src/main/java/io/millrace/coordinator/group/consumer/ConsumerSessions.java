@@ -4,9 +4,9 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.shared.ConsumerTimings;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.common.ConsumerTimings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
 import java.util.Map;
 
 /**

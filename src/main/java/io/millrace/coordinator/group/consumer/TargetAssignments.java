@@ -10,7 +10,7 @@ import io.millrace.coordinator.group.assignor.RangeAssignor;
 import io.millrace.coordinator.group.assignor.UniformAssignor;
 import io.millrace.coordinator.group.event.ConsumerGroupEvent;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

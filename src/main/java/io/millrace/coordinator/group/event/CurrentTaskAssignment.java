@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.event;
 
-import io.millrace.coordinator.group.task.TaskId;
-import io.millrace.coordinator.group.task.Tasks;
+import io.millrace.coordinator.group.streams.task.TaskId;
+import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.event;
 
-import io.millrace.coordinator.group.task.Tasks;
+import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

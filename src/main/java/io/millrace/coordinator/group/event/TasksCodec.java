@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.event;
 
 import io.millrace.coordinator.RecordReader;
 import io.millrace.coordinator.RecordWriter;
-import io.millrace.coordinator.group.task.TaskId;
-import io.millrace.coordinator.group.task.Tasks;
+import io.millrace.coordinator.group.streams.task.TaskId;
+import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

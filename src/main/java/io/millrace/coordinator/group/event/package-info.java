@@ -1,6 +1,6 @@
 /**
  * The durable state of groups. Each event is one record of {@code __consumer_offsets}, in Kafka's format. May use
- * common, coordinator, coordinator.group.assignor and coordinator.group.task.
+ * common, coordinator, coordinator.group.assignor and coordinator.group.streams.task.
  */
 @NullMarked
 package io.millrace.coordinator.group.event;

@@ -22,10 +22,10 @@ import io.millrace.coordinator.group.event.ClassicMemberMetadata;
 import io.millrace.coordinator.group.event.ConsumerMemberSpec;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.shared.GroupErrors;
-import io.millrace.coordinator.group.shared.MemberIds;
-import io.millrace.coordinator.group.shared.MigrationPolicy;
-import io.millrace.coordinator.group.shared.TopicNames;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.MemberIds;
+import io.millrace.coordinator.group.common.MigrationPolicy;
+import io.millrace.coordinator.group.common.TopicNames;
 import java.util.List;
 import java.util.Optional;
 

@@ -17,8 +17,8 @@ import io.millrace.coordinator.group.command.SyncGroup;
 import io.millrace.coordinator.group.consumer.ConsumerGroup;
 import io.millrace.coordinator.group.consumer.ConsumerLeave;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.GroupErrors;
-import io.millrace.coordinator.group.shared.GroupTimer;
+import io.millrace.coordinator.group.common.GroupErrors;
+import io.millrace.coordinator.group.common.GroupTimer;
 import java.util.Optional;
 
 /**

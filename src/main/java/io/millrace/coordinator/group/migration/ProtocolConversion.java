@@ -5,8 +5,8 @@ import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.classic.ClassicGroup;
 import io.millrace.coordinator.group.command.JoinGroup;
 import io.millrace.coordinator.group.event.GroupEvent;
-import io.millrace.coordinator.group.shared.Group;
-import io.millrace.coordinator.group.shared.GroupErrors;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupErrors;
 import io.millrace.coordinator.group.streams.StreamsGroup;
 import java.util.Optional;
 

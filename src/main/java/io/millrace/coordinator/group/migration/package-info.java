@@ -1,7 +1,7 @@
 /**
  * The groups of a shard, and online migration between group protocols. May use common, coordinator,
  * coordinator.group.assignor, coordinator.group.classic, coordinator.group.command, coordinator.group.consumer,
- * coordinator.group.event, coordinator.group.offset, coordinator.group.share, coordinator.group.shared and
+ * coordinator.group.event, coordinator.group.offset, coordinator.group.share, coordinator.group.common and
  * coordinator.group.streams.
  */
 @NullMarked

@@ -5,8 +5,8 @@ import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.CoordinatorHeap.Growth;
 import io.millrace.coordinator.HeapShare;
 import io.millrace.coordinator.group.command.OffsetCommit;
-import io.millrace.coordinator.group.shared.Group;
-import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.common.Group;
+import io.millrace.coordinator.group.common.GroupSizes;
 import java.util.Optional;
 
 /**

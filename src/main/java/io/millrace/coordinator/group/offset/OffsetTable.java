@@ -4,7 +4,7 @@ import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.CommittedOffset;
-import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.common.GroupSizes;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -3,7 +3,7 @@ package io.millrace.coordinator.group.share;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.event.ShareMemberSpec;
-import io.millrace.coordinator.group.shared.GroupSizes;
+import io.millrace.coordinator.group.common.GroupSizes;
 import java.util.Optional;
 
 /**

@@ -7,7 +7,7 @@ import io.millrace.coordinator.group.assignor.PartitionSet;
 import io.millrace.coordinator.group.assignor.SimpleAssignor;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ShareGroupEvent;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

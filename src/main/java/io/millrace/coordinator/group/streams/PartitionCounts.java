@@ -4,7 +4,7 @@ import io.millrace.coordinator.group.event.StreamsTopology;
 import io.millrace.coordinator.group.event.StreamsTopology.Copartitioned;
 import io.millrace.coordinator.group.event.StreamsTopology.InternalTopic;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
-import io.millrace.coordinator.group.shared.TopicCatalog;
+import io.millrace.coordinator.group.common.TopicCatalog;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

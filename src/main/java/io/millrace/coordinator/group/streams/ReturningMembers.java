@@ -1,7 +1,7 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.coordinator.group.shared.StreamsGroupConfig;
-import io.millrace.coordinator.group.task.TaskId;
+import io.millrace.coordinator.group.common.StreamsGroupConfig;
+import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,8 +4,8 @@ import io.millrace.common.Outcome;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe;
 import io.millrace.coordinator.group.command.StreamsGroupDescribe.DescribedMember;
 import io.millrace.coordinator.group.event.StreamsTopology;
-import io.millrace.coordinator.group.shared.TopicCatalog;
-import io.millrace.coordinator.group.task.StreamsTaskAssignor;
+import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.streams.task.StreamsTaskAssignor;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.streams;
 
 import io.millrace.coordinator.group.command.StreamsGroupHeartbeat.EndpointPartitions;
 import io.millrace.coordinator.group.event.StreamsTopology.Subtopology;
-import io.millrace.coordinator.group.shared.TopicCatalog;
-import io.millrace.coordinator.group.task.TaskId;
+import io.millrace.coordinator.group.common.TopicCatalog;
+import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.millrace.coordinator.group.streams;
 import io.millrace.coordinator.HeapSizes;
 import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
-import io.millrace.coordinator.group.shared.GroupSizes;
-import io.millrace.coordinator.group.task.Tasks;
+import io.millrace.coordinator.group.common.GroupSizes;
+import io.millrace.coordinator.group.streams.task.Tasks;
 
 /**
  * A member of a streams group. Immutable.

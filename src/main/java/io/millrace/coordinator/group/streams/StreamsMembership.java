@@ -8,8 +8,8 @@ import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.StreamsGroupEvent;
 import io.millrace.coordinator.group.event.StreamsMemberSpec;
 import io.millrace.coordinator.group.event.StreamsTopology;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.RebalanceCause;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
 import java.util.Optional;
 
 /** Adds, updates and removes the members of a streams group. Stateless. */

@@ -3,9 +3,9 @@ package io.millrace.coordinator.group.streams;
 import io.millrace.coordinator.DecisionBuilder;
 import io.millrace.coordinator.group.event.GroupEvent;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.shared.GroupTimer;
-import io.millrace.coordinator.group.shared.RebalanceCause;
-import io.millrace.coordinator.group.shared.StreamsSettings;
+import io.millrace.coordinator.group.common.GroupTimer;
+import io.millrace.coordinator.group.common.RebalanceCause;
+import io.millrace.coordinator.group.common.StreamsSettings;
 
 /** Manages the session and rebalance timeouts of streams group members. Stateless; mutates the groups of its worker. */
 public final class StreamsSessions {

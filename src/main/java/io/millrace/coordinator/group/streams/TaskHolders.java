@@ -1,6 +1,6 @@
 package io.millrace.coordinator.group.streams;
 
-import io.millrace.coordinator.group.task.TaskId;
+import io.millrace.coordinator.group.streams.task.TaskId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package io.millrace.coordinator.group.streams;
 
 import io.millrace.coordinator.group.event.CurrentTaskAssignment;
 import io.millrace.coordinator.group.event.ReconciliationState;
-import io.millrace.coordinator.group.task.TaskId;
-import io.millrace.coordinator.group.task.Tasks;
+import io.millrace.coordinator.group.streams.task.TaskId;
+import io.millrace.coordinator.group.streams.task.Tasks;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 /**
  * Streams groups (KIP-1071): the coordinator validates the topology, assigns its tasks and reconciles each member with
  * its target assignment. May use common, coordinator, coordinator.group.command, coordinator.group.event,
- * coordinator.group.shared and coordinator.group.task.
+ * coordinator.group.common and coordinator.group.streams.task.
  */
 @NullMarked
 package io.millrace.coordinator.group.streams;

@@ -1,8 +1,0 @@
-/**
- * Imports the metadata of a Kafka data directory: replays Kafka's metadata log as Kafka does, and computes the
- * resulting changes to the cluster metadata. May depend on cluster, record, config and common.
- */
-@NullMarked
-package io.millrace.adoption;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Handlers for consumer groups and their offsets. */
-@NullMarked
-package io.millrace.api.group;
-
-import org.jspecify.annotations.NullMarked;

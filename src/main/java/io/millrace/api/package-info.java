@@ -1,8 +1,0 @@
-/**
- * One handler for each Kafka API key, the table that lists them, and the single mapping from internal errors to error
- * codes. May depend on service, protocol, cluster, config and common.
- */
-@NullMarked
-package io.millrace.api;
-
-import org.jspecify.annotations.NullMarked;

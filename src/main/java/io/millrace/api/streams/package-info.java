@@ -1,5 +1,0 @@
-/** Handlers for streams groups (KIP-1071): heartbeat and describe. */
-@NullMarked
-package io.millrace.api.streams;
-
-import org.jspecify.annotations.NullMarked;

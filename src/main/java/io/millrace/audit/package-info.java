@@ -1,9 +1,0 @@
-/**
- * The audit log, which records who did what as Open Cybersecurity Schema Framework (OCSF) events. Repeats are
- * aggregated, queues are bounded, and dropped events are counted. Pure: request handlers record actions here, and sinks
- * drain the events. May use common, config, config.key, metrics, security.access and security.keys.
- */
-@NullMarked
-package io.millrace.audit;
-
-import org.jspecify.annotations.NullMarked;

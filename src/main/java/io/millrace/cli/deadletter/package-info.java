@@ -1,7 +1,0 @@
-/**
- * The {@code dead-letter} commands. May use cli.client, cli.terminal and common.
- */
-@NullMarked
-package io.millrace.cli.deadletter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The {@code schema} commands, which use the broker's HTTP API. May use cli.client, cli.terminal and common. */
-@NullMarked
-package io.millrace.cli.schema;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package io.millrace.cluster.controller;
-
-import io.millrace.common.TopicId;
-
-/** A leader epoch observed at the source of a mirrored partition. Immutable. */
-public record SourceLeaderEpoch(TopicId topicId, int partition, int leaderEpoch) {}

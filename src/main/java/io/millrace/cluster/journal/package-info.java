@@ -1,8 +1,0 @@
-/**
- * The on-disk metadata log, the serialization of entries and quorum messages, and the metadata store of a standalone
- * broker. May depend on cluster, cluster.quorum and common.
- */
-@NullMarked
-package io.millrace.cluster.journal;
-
-import org.jspecify.annotations.NullMarked;

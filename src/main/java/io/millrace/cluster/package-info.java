@@ -1,9 +1,0 @@
-/**
- * The cluster metadata model: brokers, topics, partitions and configs as one immutable image, plus the ports to the
- * metadata store and to cluster membership. Performs no I/O. May use common, config, quota, security.access,
- * security.delegation and security.login.
- */
-@NullMarked
-package io.millrace.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,153 @@
+package io.millrace.cluster.rpc;
+
+import io.millrace.common.BusAddress;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Inter-broker RPC over the Vert.x event bus, with one address per broker and request type. A standalone broker uses it
+ * too, on its local event bus.
+ *
+ * <p>Thread-safe because the maps are concurrent. Requests from other brokers are handled on the context that called
+ * {@link #serve}.
+ */
+public final class EventBusPeerCalls implements PeerCalls {
+    private static final Logger log = LoggerFactory.getLogger(EventBusPeerCalls.class);
+
+    /** By then the other brokers have detected the failure and closed their connections to the lost broker. */
+    private static final long UNTIL_NOBODY_ASKS_MS = 2_000;
+
+    private final Vertx vertx;
+    private final int nodeId;
+    private final Map<Integer, InFlightPeerCalls> lanes = new ConcurrentHashMap<>();
+    private final Map<String, Function<?, ?>> answerers = new ConcurrentHashMap<>();
+
+    public EventBusPeerCalls(Vertx vertx, int nodeId) {
+        this.vertx = vertx;
+        this.nodeId = nodeId;
+    }
+
+    private static String address(int nodeId, PeerRequest<?, ?> kind) {
+        return BusAddress.of("peer", nodeId) + "." + kind.name();
+    }
+
+    @Override
+    public <Q, R> Future<Outcome<R>> call(int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+        Promise<Outcome<R>> promise = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        lanes.computeIfAbsent(toNodeId, InFlightPeerCalls::new).begin(promise).ifPresent(call -> {
+            if (toNodeId == nodeId) {
+                callHere(call, kind, question, timeoutMs);
+            } else {
+                callOther(call, toNodeId, kind, question, timeoutMs);
+            }
+        });
+        return promise.future();
+    }
+
+    private <Q, R> void callHere(InFlightPeerCalls.Call<R> call, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+        long timer = vertx.setTimer(timeoutMs, late -> call.endUnanswered("timed out handling its own request"));
+        askHere(kind, question).onSuccess(answer -> {
+            vertx.cancelTimer(timer);
+            call.end(answer);
+        });
+    }
+
+    private <Q, R> void callOther(
+            InFlightPeerCalls.Call<R> call, int toNodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+        DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeoutMs);
+        vertx.eventBus()
+                .<Buffer>request(address(toNodeId, kind), PeerMessages.question(kind, question), options)
+                .onComplete(
+                        message -> end(call, kind, message.body()),
+                        failure -> call.endUnanswered(reason(failure, timeoutMs)));
+    }
+
+    private static String reason(Throwable failure, long timeoutMs) {
+        ReplyFailure kind =
+                failure instanceof ReplyException reply ? reply.failureType() : ReplyFailure.RECIPIENT_FAILURE;
+        return switch (kind) {
+            case NO_HANDLERS -> "is not currently a member of the cluster";
+            case TIMEOUT -> "did not respond within " + timeoutMs + " ms";
+            default -> "did not respond: " + failure.getMessage();
+        };
+    }
+
+    private static <R> void end(InFlightPeerCalls.Call<R> call, PeerRequest<?, R> kind, Buffer answer) {
+        try {
+            call.end(PeerMessages.readAnswer(kind, answer));
+        } catch (IOException unreadable) {
+            log.warn("Failed to decode an inter-broker response of type {}", kind.name(), unreadable);
+            call.endUnanswered("sent a response that cannot be decoded");
+        }
+    }
+
+    @Override
+    public <Q, R> Future<Void> serve(PeerRequest<Q, R> kind, Function<Q, Future<Outcome<R>>> answerer) {
+        answerers.put(kind.name(), answerer);
+        return vertx.eventBus()
+                .<Buffer>consumer(address(nodeId, kind), message -> answerHere(kind, message))
+                .completion();
+    }
+
+    private <Q, R> void answerHere(PeerRequest<Q, R> kind, Message<Buffer> message) {
+        try {
+            askHere(kind, PeerMessages.readQuestion(kind, message.body()))
+                    .onSuccess(outcome -> message.reply(PeerMessages.answer(kind, outcome)));
+        } catch (IOException unreadable) {
+            log.warn("Failed to decode an inter-broker request of type {}", kind.name(), unreadable);
+            message.reply(PeerMessages.answer(
+                    kind,
+                    Outcome.refused(
+                            Reason.UNSUPPORTED_VERSION,
+                            "Broker " + nodeId + " cannot decode the request: " + unreadable.getMessage())));
+        }
+    }
+
+    /** Never fails: an exception from the handler is logged and returned as an error. */
+    @SuppressWarnings("unchecked") // serve() registered the handler for exactly this type.
+    private <Q, R> Future<Outcome<R>> askHere(PeerRequest<Q, R> kind, Q question) {
+        Function<Q, Future<Outcome<R>>> answerer = (Function<Q, Future<Outcome<R>>>) answerers.get(kind.name());
+        if (answerer == null) {
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.NODE_NOT_AVAILABLE,
+                    "Broker " + nodeId + " is not yet serving " + kind.name() + " requests."));
+        }
+        return Future.succeededFuture(question).compose(answerer).recover(broken -> {
+            log.error("Broker {} failed to handle an inter-broker request of type {}", nodeId, kind.name(), broken);
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.UNKNOWN_SERVER_ERROR,
+                    "Broker " + nodeId + " failed to handle the " + kind.name() + " request; see its log for details"));
+        });
+    }
+
+    /**
+     * Fails the calls to a broker that left the cluster or restarted. For a moment, new calls may still go out over a
+     * connection that is about to break; they are failed too, instead of waiting for their timeout.
+     */
+    public void memberLost(int lostNodeId) {
+        endCalls(lostNodeId);
+        vertx.setTimer(UNTIL_NOBODY_ASKS_MS, later -> endCalls(lostNodeId));
+    }
+
+    private void endCalls(int lostNodeId) {
+        InFlightPeerCalls lane = lanes.get(lostNodeId);
+        if (lane != null) {
+            lane.lost();
+        }
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * The metadata runtime: each broker's controller verticle, which evaluates and commits changes on its worker context;
- * the background tasks of the elected controller; and the publishing of images to listeners. May depend on cluster,
- * config and common.
- */
-@NullMarked
-package io.millrace.cluster.runtime;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package io.millrace.cluster.tls;
+
+import io.millrace.kafka.net.GuardedTransport;
+import io.millrace.kafka.net.HttpsAcceptor;
+import io.millrace.kafka.net.memory.ConnectionCapacity;
+import io.millrace.security.tls.SocketPurpose;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.util.AttributeKey;
+import io.vertx.core.net.TcpConfig;
+import java.net.SocketAddress;
+
+/**
+ * A transport that adds TLS to inter-broker sockets. Vert.x's own TLS is all or nothing, but during a rolling migration
+ * to TLS each connection must match what its peer supports. Immutable.
+ */
+public final class MemberTransport extends GuardedTransport {
+    private static final AttributeKey<Boolean> BETWEEN_NODES = AttributeKey.valueOf("millrace.between.nodes");
+    private static final String HANDLER = "between nodes";
+
+    private final MemberSockets sockets;
+
+    public MemberTransport(MemberSockets sockets, ConnectionCapacity capacity) {
+        super(capacity);
+        this.sockets = sockets;
+    }
+
+    @Override
+    protected void prepare(TcpConfig options, Bootstrap client) {
+        client.attr(BETWEEN_NODES, HttpsAcceptor.isFor(SocketPurpose.BETWEEN_NODES, options));
+    }
+
+    @Override
+    protected void prepare(Channel opening) {
+        opening.pipeline().addLast(HANDLER, new Connecting(sockets));
+    }
+
+    @Override
+    protected void prepare(TcpConfig options, ServerBootstrap server) {
+        super.prepare(options, server);
+        if (HttpsAcceptor.isFor(SocketPurpose.BETWEEN_NODES, options)) {
+            server.handler(new Accepting(sockets));
+        }
+    }
+
+    /** Handles a socket that is about to connect. Ignores sockets that are not for other brokers. */
+    private static final class Connecting extends ChannelOutboundHandlerAdapter {
+        private final MemberSockets sockets;
+
+        Connecting(MemberSockets sockets) {
+            this.sockets = sockets;
+        }
+
+        @Override
+        public void connect(
+                ChannelHandlerContext socket, SocketAddress remote, SocketAddress local, ChannelPromise connected) {
+            if (Boolean.TRUE.equals(socket.channel().attr(BETWEEN_NODES).get()) && sockets.isSecured(remote)) {
+                socket.pipeline().addAfter(HANDLER, "tls", sockets.connecting(socket.alloc()));
+            }
+            var unused = socket.connect(remote, local, connected); // The caller waits on the promise.
+            socket.pipeline().remove(this);
+        }
+    }
+
+    /** Handles a server socket of this broker. The messages that it reads are accepted connections. */
+    private static final class Accepting extends ChannelInboundHandlerAdapter {
+        private final MemberSockets sockets;
+
+        Accepting(MemberSockets sockets) {
+            this.sockets = sockets;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext port, Object socket) {
+            Channel accepted = (Channel) socket;
+            accepted.pipeline().addLast("tls", sockets.accepted(accepted.alloc()));
+            port.fireChannelRead(socket);
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.millrace.common.config;
+
+import io.millrace.common.Secret;
+import java.util.List;
+
+/**
+ * Typed alert configs. Immutable.
+ *
+ * @param afterMs how long a broker may be down before an alert is raised
+ * @param webhook the URL to post to; empty for none
+ * @param mailServer the mail server URL, with scheme, port and credentials; empty for none
+ */
+public record AlertConfig(
+        long afterMs, List<String> muted, Secret webhook, Secret mailServer, String mailFrom, List<String> mailTo) {
+    static AlertConfig of(ConfigValues values) {
+        return new AlertConfig(
+                values.number("alert.after.ms"),
+                values.texts("alert.muted"),
+                values.secret("alert.webhook.url"),
+                values.secret("alert.mail.server"),
+                values.text("alert.mail.from").orElse(""),
+                values.texts("alert.mail.to"));
+    }
+}

@@ -1,0 +1,387 @@
+package io.millrace.common.config;
+
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.key.AccessKeys;
+import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.key.NodeKeys;
+import io.millrace.common.config.key.PortKeys;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The broker configuration: the file, environment and command line merged, with dynamic configs on top. Immutable; a
+ * dynamic update creates a new instance.
+ */
+public final class BrokerConfig {
+    private static final BrokerConfig DEFAULTS = new BrokerConfig(ConfigLayers.NONE);
+
+    private final ConfigLayers layers;
+    private final ConfigValues values;
+
+    BrokerConfig(ConfigLayers layers) {
+        this.layers = layers;
+        this.values =
+                new ConfigValues(ConfigTable.BROKER, key -> layers.broker(key).value());
+    }
+
+    /** Returns the default configuration, which describes a standalone broker. */
+    public static BrokerConfig defaults() {
+        return DEFAULTS;
+    }
+
+    /**
+     * Returns a copy with one more static value, for tests. The type is checked when the value is read; the bounds are
+     * not checked.
+     */
+    public BrokerConfig with(String key, String value) {
+        return new BrokerConfig(layers.withFixed(key, value));
+    }
+
+    /**
+     * Returns a copy with the given dynamic configs applied.
+     *
+     * @param clusterDefaults the cluster-wide defaults
+     * @param nodeOverrides the per-broker overrides, which take precedence
+     */
+    public BrokerConfig withDynamic(Map<String, String> clusterDefaults, Map<String, String> nodeOverrides) {
+        return new BrokerConfig(new ConfigLayers(layers.fixed(), clusterDefaults, nodeOverrides));
+    }
+
+    ConfigLayers layers() {
+        return layers;
+    }
+
+    ConfigValues values() {
+        return values;
+    }
+
+    /**
+     * Returns every listed key with its value and source, in table order, followed by the per-listener configs that are
+     * set.
+     */
+    public List<ConfigValue> describe() {
+        Stream<ConfigKey> ofNode = ConfigTable.BROKER.keys().stream().filter(key -> !key.hidden());
+        return Stream.concat(ofNode, layers.ofPorts()).map(layers::broker).toList();
+    }
+
+    /** Describes, as Kafka would, the Kafka broker configs that are ignored or have a different name here. */
+    public List<ConfigValue> describeKafka() {
+        Stream<ConfigValue> synonyms = KafkaSynonyms.names().stream().map(synonym -> {
+            ConfigKey meant =
+                    ConfigTable.BROKER.find(KafkaSynonyms.meant(synonym)).orElseThrow();
+            ConfigValue value = layers.broker(meant);
+            return new ConfigValue(KafkaSynonyms.listed(synonym, meant), value.value(), value.source(), value.layers());
+        });
+        return Stream.concat(synonyms, ConfigTable.KAFKA.keys().stream().map(layers::broker))
+                .toList();
+    }
+
+    /** Returns a log message about Kafka broker configs that are set but ignored, or empty if there are none. */
+    public Optional<String> withoutEffect() {
+        return new IgnoredKafkaConfigs(layers.fixed()).line();
+    }
+
+    /** Returns a log message about values that appear to end in a comment, or empty if there are none. */
+    public Optional<String> trailingComments() {
+        return TrailingComments.remark(layers.fixed());
+    }
+
+    /** Returns an error message if individually valid configs conflict, otherwise empty. */
+    Optional<String> complaint() {
+        if (values.list("log.dirs").isEmpty() || values.list("log.dirs").contains("")) {
+            return Optional.of(
+                    "Invalid value for log.dirs: it must contain at least one directory and no empty entries.");
+        }
+        return RemoteStoreConfig.complaint(values)
+                .or(() -> Listener.complaint(values.list("listeners"), values.list("advertised.listeners")))
+                .or(() -> ProtocolMap.complaint(protocolMap()));
+    }
+
+    private String protocolMap() {
+        return values.text("listener.security.protocol.map").orElse("");
+    }
+
+    /** Returns the security protocol of a listener. */
+    public SecurityProtocol protocol(Listener listener) {
+        return ProtocolMap.of(protocolMap()).of(listener);
+    }
+
+    /** Returns the effective configs of one listener. */
+    public PortConfig of(Listener listener) {
+        return new PortConfig(this, PortKeys.prefix(listener.name()));
+    }
+
+    /** Whether ACLs are enforced. */
+    public boolean accessControlled() {
+        return !values.text("authorizer.class.name").orElse("").isBlank();
+    }
+
+    /** Principals that are allowed every operation. */
+    public List<String> superUsers() {
+        return AccessKeys.principals(values.text("super.users").orElse(""));
+    }
+
+    /** Whether a resource without ACLs is accessible to everyone. */
+    public boolean openWithoutRules() {
+        return values.flag("allow.everyone.if.no.acl.found");
+    }
+
+    public int nodeId() {
+        return values.integer("node.id");
+    }
+
+    /** Addresses to bind. */
+    public List<Listener> listeners() {
+        return Listener.parseAll(values.list("listeners"));
+    }
+
+    /** Addresses advertised to clients. If empty, each client is given the address that it connected to. */
+    public List<Listener> advertisedListeners() {
+        return Listener.parseAll(values.list("advertised.listeners"));
+    }
+
+    public List<Path> logDirs() {
+        return values.list("log.dirs").stream()
+                .map(dir -> Path.of((String) dir))
+                .toList();
+    }
+
+    /** The metadata log directory of an imported Kafka installation. If empty, it is one of {@link #logDirs}. */
+    public Optional<Path> metadataLogDir() {
+        return values.text("metadata.log.dir").filter(path -> !path.isBlank()).map(path -> Path.of(path.trim()));
+    }
+
+    public Optional<String> rack() {
+        return values.text("broker.rack");
+    }
+
+    /** Whether log lines are JSON objects. */
+    public boolean logsJson() {
+        return values.text("logging.format").filter("json"::equals).isPresent();
+    }
+
+    public boolean autoLeaderRebalanceEnable() {
+        return values.flag("auto.leader.rebalance.enable");
+    }
+
+    public long leaderImbalanceCheckIntervalSeconds() {
+        return values.number("leader.imbalance.check.interval.seconds");
+    }
+
+    public int leaderImbalancePerBrokerPercentage() {
+        return values.integer("leader.imbalance.per.broker.percentage");
+    }
+
+    public boolean autoCreateTopicsEnable() {
+        return values.flag("auto.create.topics.enable");
+    }
+
+    public boolean deleteTopicEnable() {
+        return values.flag("delete.topic.enable");
+    }
+
+    public int numPartitions() {
+        return values.integer("num.partitions");
+    }
+
+    /** Returns the value of an integer config if it is set explicitly, or empty if the default applies. */
+    public OptionalInt explicit(String name) {
+        ConfigSource source =
+                layers.broker(ConfigTable.BROKER.find(name).orElseThrow()).source();
+        return source == ConfigSource.DEFAULT ? OptionalInt.empty() : OptionalInt.of(values.integer(name));
+    }
+
+    public int defaultReplicationFactor() {
+        return values.integer("default.replication.factor");
+    }
+
+    /** Whether consumers are directed to a replica in their own rack. */
+    public boolean readsFromRack() {
+        return values.text("replica.selector.class")
+                .filter(NodeKeys.RACK_AWARE::equals)
+                .isPresent();
+    }
+
+    /** The port that followers connect to; 0 selects any free port. */
+    public int replicationPort() {
+        return values.integer("replication.port");
+    }
+
+    /** How long a follower may fail to catch up before it is removed from the ISR. */
+    public long replicaLagTimeMaxMs() {
+        return values.number("replica.lag.time.max.ms");
+    }
+
+    /** The number of Kafka server verticle instances. */
+    public int networkInstances() {
+        return values.integer("num.network.threads");
+    }
+
+    /** The number of verticle instances that own partitions. */
+    public int partitionInstances() {
+        return values.integer("partition.instances");
+    }
+
+    /** Whether the operator has confirmed that unauthenticated ports are meant to be reachable from other hosts. */
+    public boolean isOpenAcknowledged() {
+        return values.flag("security.open.acknowledged");
+    }
+
+    /** The directory of the keys and credentials that this broker generated; empty if it generated none. */
+    public Optional<Path> secretsDir() {
+        return values.text("security.secrets.dir").map(Path::of);
+    }
+
+    public int fetchMaxBytes() {
+        return values.integer("fetch.max.bytes");
+    }
+
+    public int maxIncrementalFetchSessionCacheSlots() {
+        return values.integer("max.incremental.fetch.session.cache.slots");
+    }
+
+    /** The maximum number of partitions in one DescribeTopicPartitions response. */
+    public int maxRequestPartitionSizeLimit() {
+        return values.integer("max.request.partition.size.limit");
+    }
+
+    public int producerIdExpirationMs() {
+        return values.integer("producer.id.expiration.ms");
+    }
+
+    /** The rate limit, in bytes per second, for sending to throttled out-of-sync replicas. */
+    public long leaderReplicationThrottledRate() {
+        return values.number("leader.replication.throttled.rate");
+    }
+
+    /** The rate limit, in bytes per second, for fetching by this broker's throttled out-of-sync replicas. */
+    public long followerReplicationThrottledRate() {
+        return values.number("follower.replication.throttled.rate");
+    }
+
+    /** The rate limit, in bytes per second, for moving replicas between log directories. */
+    public long replicaAlterLogDirsIoMaxBytesPerSecond() {
+        return values.number("replica.alter.log.dirs.io.max.bytes.per.second");
+    }
+
+    /** Whether client quotas are shared across the cluster rather than applied per broker. */
+    public boolean quotasOfCluster() {
+        return values.text("quota.scope").filter("cluster"::equals).isPresent();
+    }
+
+    /** The disk space that produce requests must leave free on each disk; 0 for none. */
+    public long diskMinFreeBytes() {
+        return values.number("disk.min.free.bytes");
+    }
+
+    public int numRecoveryThreadsPerDataDir() {
+        return values.integer("num.recovery.threads.per.data.dir");
+    }
+
+    /** Cluster membership and inter-broker communication configs. */
+    public ClusterConfig cluster() {
+        return ClusterConfig.of(values, new PortConfig(this, "cluster.tls."));
+    }
+
+    /** The heap limits that are set explicitly, in bytes. */
+    public Map<HeapUse, Long> heapLimits() {
+        return Arrays.stream(HeapUse.values())
+                .filter(use -> values.number(use.setting()) >= 0)
+                .collect(Collectors.toMap(use -> use, use -> values.number(use.setting())));
+    }
+
+    /** Client connection limits. */
+    public ConnectionConfig connections() {
+        return ConnectionConfig.of(values);
+    }
+
+    /** Configs for background log maintenance. */
+    public HousekeepingConfig housekeeping() {
+        return HousekeepingConfig.of(values);
+    }
+
+    boolean hasRemoteStore() {
+        return RemoteStoreConfig.isOn(values);
+    }
+
+    /** Returns a log message if tiered storage is enabled without a bucket. */
+    public Optional<String> remoteStoreWarning() {
+        return RemoteStoreConfig.warning(values);
+    }
+
+    /** Remote storage configs; empty if tiered storage is disabled. */
+    public Optional<RemoteStoreConfig> remoteStore() {
+        return RemoteStoreConfig.of(values);
+    }
+
+    public DelegationTokenConfig delegationTokens() {
+        return DelegationTokenConfig.of(values);
+    }
+
+    public HttpConfig http() {
+        return HttpConfig.of(values, new PortConfig(this, PortKeys.HTTP));
+    }
+
+    public AuditConfig audit() {
+        return AuditConfig.of(values, logDirs());
+    }
+
+    /** The directory of mirror link configs that are local to this broker. */
+    public Optional<Path> mirrorSettingsDirectory() {
+        return values.text("mirror.settings.dir")
+                .filter(text -> !text.isBlank())
+                .map(Path::of);
+    }
+
+    /** The consoles of other clusters, as {@code NAME=URL} pairs. */
+    public List<String> otherConsoles() {
+        return values.texts("console.clusters");
+    }
+
+    public AlertConfig alerts() {
+        return AlertConfig.of(values);
+    }
+
+    /** Consumer group configs. */
+    public GroupConfig groups() {
+        return GroupConfig.of(values);
+    }
+
+    /** Broker-wide share group configs, excluding those that a group can override. */
+    public ShareCoordinatorConfig shares() {
+        return ShareCoordinatorConfig.of(values);
+    }
+
+    /** The maximum number of members in a streams group. The other streams configs can be set per group. */
+    public int maxStreamsSize() {
+        return values.integer("group.streams.max.size");
+    }
+
+    public TransactionConfig transactions() {
+        return TransactionConfig.of(values);
+    }
+
+    /**
+     * Returns every key of a client metrics subscription with its value. As in Kafka, defaults are not a separate
+     * layer.
+     */
+    public List<ConfigValue> clientMetrics(Map<String, String> overrides) {
+        return ConfigTable.CLIENT_METRICS.keys().stream()
+                .map(key -> layers.resource(key, overrides, ConfigSource.DYNAMIC_CLIENT_METRICS))
+                .map(config -> new ConfigValue(
+                        config.key(),
+                        config.value(),
+                        config.source(),
+                        config.layers().stream()
+                                .filter(layer -> layer.source() == ConfigSource.DYNAMIC_CLIENT_METRICS)
+                                .toList()))
+                .toList();
+    }
+}

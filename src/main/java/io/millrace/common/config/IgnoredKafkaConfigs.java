@@ -1,0 +1,122 @@
+package io.millrace.common.config;
+
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.key.KafkaKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Checks the ignored Kafka broker configs for values that the broker must not ignore silently. Immutable. */
+record IgnoredKafkaConfigs(Map<String, String> values) {
+    /** Configs that name Kafka security plugin classes, which are not loaded. */
+    private static final List<String> DOORKEEPERS = List.of(
+            "ssl.engine.factory.class",
+            "sasl.server.callback.handler.class",
+            "security.providers",
+            "principal.builder.class");
+
+    /** Kafka's standard plugin classes, whose behavior is built in. */
+    private static final Set<String> USUAL_DOORKEEPERS = Set.of(
+            "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder",
+            "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler",
+            "org.apache.kafka.common.security.oauthbearer.secured.OAuthBearerValidatorCallbackHandler");
+
+    IgnoredKafkaConfigs {
+        values = Map.copyOf(values);
+    }
+
+    /** Returns error messages for the values that prevent startup. */
+    List<String> complaints() {
+        List<String> complaints = new ArrayList<>();
+        values.forEach((name, value) -> ConfigTable.KAFKA
+                .find(name)
+                .flatMap(key -> key.complaint(value))
+                .ifPresent(complaints::add));
+        names("controller.listener.names").stream()
+                .filter(name -> !Listener.isName(name))
+                .map(name -> "Invalid value '" + name + "' for controller.listener.names: " + Listener.NAMES)
+                .forEach(complaints::add);
+        if (names("process.roles").equals(Set.of("controller"))) {
+            complaints.add("Invalid value 'controller' for process.roles: controller-only nodes are not supported. Use"
+                    + " the configuration of a broker.");
+        }
+        return complaints;
+    }
+
+    /** Returns an error message if a broker with this configuration cannot honor these values, otherwise empty. */
+    Optional<String> complaint(BrokerConfig config) {
+        if (config.hasRemoteStore()
+                && value("rsm.config.encryption.enabled").trim().equalsIgnoreCase("true")) {
+            return Optional.of(
+                    "Invalid value 'true' for rsm.config.encryption.enabled: client-side encryption of remote"
+                            + " segments is not supported. If server-side encryption is sufficient, enable it on the bucket"
+                            + " and remove this config.");
+        }
+        boolean guarded = config.listeners().stream()
+                .anyMatch(listener -> config.protocol(listener) != SecurityProtocol.PLAINTEXT);
+        return DOORKEEPERS.stream()
+                .filter(name -> guarded && !value(name).isBlank() && !USUAL_DOORKEEPERS.contains(value(name)))
+                .findFirst()
+                .map(name -> "Invalid value '" + value(name) + "' for " + name
+                        + ": Kafka plugin classes are not supported. Remove this config if the broker can run without"
+                        + " the plugin.");
+    }
+
+    /** Returns the given values with the controller listeners removed. */
+    Map<String, String> withoutControllers(Map<String, String> given) {
+        Set<String> controllers = names("controller.listener.names").stream()
+                .map(name -> name.toUpperCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        Map<String, String> kept = new HashMap<>(given);
+        for (String key : List.of("listeners", "advertised.listeners")) {
+            kept.computeIfPresent(
+                    key,
+                    (name, list) -> Arrays.stream(list.split(",", -1))
+                            .filter(address -> !controllers.contains(
+                                    address.trim().split("://", 2)[0].toUpperCase(Locale.ROOT)))
+                            .collect(Collectors.joining(",")));
+        }
+        return kept;
+    }
+
+    /** Returns a message that lists the ignored keys with reasons, or empty if there are none. */
+    Optional<String> line() {
+        Map<String, List<String>> byReason = new TreeMap<>();
+        values.keySet().stream()
+                .sorted()
+                .forEach(name -> KafkaKeys.reason(name)
+                        .ifPresent(reason -> byReason.computeIfAbsent(reason, key -> new ArrayList<>())
+                                .add(name)));
+        return byReason.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Ignoring Kafka configs that have no effect in Millrace: "
+                        + byReason.entrySet().stream()
+                                .map(entry -> String.join(", ", entry.getValue()) + " (" + entry.getKey() + ")")
+                                .collect(Collectors.joining("; ")));
+    }
+
+    /** Omits the values, which may include passwords. */
+    @Override
+    public String toString() {
+        return "KafkaSettings" + values.keySet();
+    }
+
+    private Set<String> names(String key) {
+        return Arrays.stream(value(key).split(",", -1))
+                .map(String::trim)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private String value(String key) {
+        return values.getOrDefault(key, "");
+    }
+}

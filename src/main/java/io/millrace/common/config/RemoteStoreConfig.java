@@ -1,0 +1,154 @@
+package io.millrace.common.config;
+
+import io.millrace.common.Secret;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Typed remote storage configs for tiered storage. Immutable.
+ *
+ * @param accessKey empty if it comes from a file or the environment
+ * @param credentialsFile a credentials file in the format of the AWS tools
+ * @param checksum whether uploads include a checksum
+ * @param intervalMs how often a leader checks for segments to upload
+ * @param orphanAgeMs the age at which unreferenced objects are deleted, and the interval between scans for them
+ * @param deletedTopicsMs how long a deleted topic can be restored
+ * @param backupIntervalMs the interval between backups of the metadata and compacted logs; negative disables them
+ * @param copyBytesPerSecond the rate limit for all uploads of the broker
+ * @param fetchBytesPerSecond the rate limit for all remote reads of the broker
+ * @param pricePerGbMonth the storage price, in any currency
+ * @param pricePer1000Writes the price of PUT, POST and LIST requests
+ * @param pricePer1000Reads the price of GET requests
+ * @param cacheBytes the size of the disk cache for remote reads
+ */
+public record RemoteStoreConfig(
+        URI endpoint,
+        String region,
+        String bucket,
+        boolean pathStyle,
+        String prefix,
+        Optional<String> accessKey,
+        Secret secretKey,
+        Optional<Path> credentialsFile,
+        Optional<Path> truststore,
+        Secret truststorePassword,
+        boolean checksum,
+        long intervalMs,
+        long deleteDelayMs,
+        long orphanAgeMs,
+        long deletedTopicsMs,
+        long backupIntervalMs,
+        long copyBytesPerSecond,
+        long fetchBytesPerSecond,
+        double pricePerGbMonth,
+        double pricePer1000Writes,
+        double pricePer1000Reads,
+        long cacheBytes) {
+    private static final String ENABLE = "remote.log.storage.system.enable";
+    private static final Pattern HOST_LABEL = Pattern.compile("[a-z0-9-]+");
+    private static final Pattern NOT_A_FOLDER = Pattern.compile("(^|/)\\.{0,2}/|[\\\\\\p{Cntrl}]");
+
+    static Optional<RemoteStoreConfig> of(ConfigValues values) {
+        if (!isOn(values) || complaint(values).isPresent()) {
+            return Optional.empty();
+        }
+        String region = values.text("remote.store.region").orElse("us-east-1").trim();
+        Optional<String> endpoint = given(values, "remote.store.endpoint");
+        String bucket = given(values, "remote.store.bucket").orElseThrow();
+        // The wildcard certificate of AWS covers one label of a host name, so it never covers a bucket with dots.
+        boolean pathStyle = (endpoint.isEmpty() && !HOST_LABEL.matcher(bucket).matches())
+                || values.optionalFlag("remote.store.path.style").orElse(endpoint.isPresent());
+        return Optional.of(new RemoteStoreConfig(
+                URI.create(endpoint.orElse("https://s3." + region + ".amazonaws.com")),
+                region,
+                bucket,
+                pathStyle,
+                prefix(given(values, "remote.store.prefix").orElse("")),
+                given(values, "remote.store.access.key"),
+                values.secret("remote.store.secret.key"),
+                given(values, "remote.store.credentials.file").map(Path::of),
+                given(values, "remote.store.truststore.location").map(Path::of),
+                values.secret("remote.store.truststore.password"),
+                values.word("remote.store.checksum").equals("crc32c"),
+                values.number("remote.log.manager.task.interval.ms"),
+                values.number("remote.delete.delay.ms"),
+                values.number("remote.orphan.age.ms"),
+                values.number("remote.deleted.topics.ms"),
+                values.number("remote.backup.interval.ms"),
+                values.number("remote.log.manager.copy.max.bytes.per.second"),
+                values.number("remote.log.manager.fetch.max.bytes.per.second"),
+                values.decimal("remote.store.price.gb.month"),
+                values.decimal("remote.store.price.1000.writes"),
+                values.decimal("remote.store.price.1000.reads"),
+                values.number("remote.cache.bytes")));
+    }
+
+    /** Tiered storage needs the flag and a bucket. A Kafka configuration can have the flag alone, for a plugin with other storage. */
+    static boolean isOn(ConfigValues values) {
+        return values.flag(ENABLE) && given(values, "remote.store.bucket").isPresent();
+    }
+
+    static Optional<String> warning(ConfigValues values) {
+        return values.flag(ENABLE) && !isOn(values)
+                ? Optional.of(
+                        "Tiered storage is disabled: " + ENABLE + "=true has no effect without remote.store.bucket.")
+                : Optional.empty();
+    }
+
+    private static String prefix(String given) {
+        return given.isEmpty() || given.endsWith("/") ? given : given + "/";
+    }
+
+    private static Optional<String> given(ConfigValues values, String key) {
+        return values.text(key).map(String::trim).filter(text -> !text.isEmpty());
+    }
+
+    /**
+     * Returns an error message for a missing or invalid config, or empty if all are valid or tiered storage is
+     * disabled.
+     */
+    static Optional<String> complaint(ConfigValues values) {
+        if (!isOn(values)) {
+            return Optional.empty();
+        }
+        if (given(values, "remote.store.access.key").isPresent()
+                && values.secret("remote.store.secret.key").isEmpty()) {
+            return Optional.of("remote.store.access.key requires remote.store.secret.key.");
+        }
+        String bucket = given(values, "remote.store.bucket").orElseThrow();
+        if (bucket.contains("/")) {
+            return Optional.of("Invalid value '" + bucket
+                    + "' for remote.store.bucket: it must be a bucket name only. Use remote.store.prefix for a path"
+                    + " within the bucket.");
+        }
+        String prefix = given(values, "remote.store.prefix").orElse("");
+        if (NOT_A_FOLDER.matcher(prefix(prefix)).find()) {
+            return Optional.of("Invalid value '" + prefix
+                    + "' for remote.store.prefix: it must not contain a leading slash, consecutive slashes, . or .."
+                    + " segments, backslashes or control characters, because object stores handle them"
+                    + " inconsistently. Use a prefix such as kafka/prod.");
+        }
+        return given(values, "remote.store.endpoint")
+                .filter(text -> !isAddress(text))
+                .map(
+                        text -> "Invalid value '" + text
+                                + "' for remote.store.endpoint: it must be an http:// or https:// URL with a host and no path.");
+    }
+
+    private static boolean isAddress(String text) {
+        try {
+            URI address = new URI(text);
+            String scheme = String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT);
+            String path = String.valueOf(address.getPath());
+            return (scheme.equals("http") || scheme.equals("https"))
+                    && address.getHost() != null
+                    && (path.isEmpty() || path.equals("/"));
+        } catch (URISyntaxException malformed) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.millrace.common.config;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The replicas of a topic whose replication is throttled: all, or those on specific brokers. Immutable.
+ *
+ * @param all whether every replica is throttled, regardless of {@code some}
+ * @param some pairs such as {@code 0:3}, meaning partition 0 on broker 3
+ */
+public record ThrottledReplicas(boolean all, Set<Replica> some) {
+    private static final ThrottledReplicas NONE = new ThrottledReplicas(false, Set.of());
+    private static final String EVERY = "*";
+
+    /** A partition's replica on one broker. Immutable. */
+    public record Replica(int partition, int nodeId) {}
+
+    /** Parses entries that have passed {@code ValueRule.replicas}. */
+    static ThrottledReplicas of(List<String> entries) {
+        if (entries.isEmpty()) {
+            return NONE;
+        }
+        if (entries.contains(EVERY)) {
+            return new ThrottledReplicas(true, Set.of());
+        }
+        Set<Replica> some = new HashSet<>();
+        for (String entry : entries) {
+            int colon = entry.indexOf(':');
+            some.add(new Replica(
+                    Integer.parseInt(entry.substring(0, colon)), Integer.parseInt(entry.substring(colon + 1))));
+        }
+        return new ThrottledReplicas(false, Set.copyOf(some));
+    }
+
+    /** Returns whether a partition's replica on the given broker is throttled. */
+    public boolean contain(int partition, int nodeId) {
+        return all || (!some.isEmpty() && some.contains(new Replica(partition, nodeId)));
+    }
+}

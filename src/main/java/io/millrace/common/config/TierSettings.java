@@ -1,0 +1,140 @@
+package io.millrace.common.config;
+
+import java.util.Optional;
+
+/**
+ * The tiered storage configs of a topic: what is uploaded, and when it is deleted locally. Immutable.
+ *
+ * @param enabled whether closed segments are uploaded
+ * @param copyDisabled whether uploads are stopped while remote data stays readable
+ * @param deleteOnDisable whether disabling tiered storage deletes the remote data
+ * @param retentionMs the local retention time of uploaded segments; -1 for unlimited, -2 for the topic's total
+ *     retention
+ * @param retentionBytes the local retention size, with the same special values
+ * @param lagMs the age at which closed segments are uploaded; -1 for the local retention time
+ * @param lagBytes the amount of newer data at which closed segments are uploaded; -1 for the local retention size
+ */
+public record TierSettings(
+        boolean enabled,
+        boolean copyDisabled,
+        boolean deleteOnDisable,
+        long retentionMs,
+        long retentionBytes,
+        long lagMs,
+        long lagBytes) {
+    private static final long AS_EVERYWHERE = -2;
+    private static final long UNLIMITED = -1;
+
+    static TierSettings of(ConfigValues values) {
+        return new TierSettings(
+                values.flag("remote.storage.enable"),
+                values.flag("remote.log.copy.disable"),
+                values.flag("remote.log.delete.on.disable"),
+                values.number("local.retention.ms"),
+                values.number("local.retention.bytes"),
+                values.number("remote.copy.lag.ms"),
+                values.number("remote.copy.lag.bytes"));
+    }
+
+    /** Returns the settings for a broker without remote storage, where local disks hold the entire retention. */
+    TierSettings withoutStore() {
+        return enabled
+                ? new TierSettings(false, copyDisabled, false, retentionMs, retentionBytes, lagMs, lagBytes)
+                : this;
+    }
+
+    /** Whether all remote data must be deleted. */
+    public boolean isTurnedOff() {
+        return !enabled && deleteOnDisable;
+    }
+
+    /** Whether closed segments are uploaded as soon as they are eligible. */
+    public boolean isCopiedAtOnce() {
+        return lagMs == 0 || lagBytes == 0;
+    }
+
+    /** The age at which a closed segment is uploaded, regardless of how much data follows it; -1 for never. */
+    public long copyAfterMs(TopicConfig topic) {
+        return lagMs == UNLIMITED ? localRetentionMs(topic) : lagMs;
+    }
+
+    /** The amount of data after a closed segment at which it is uploaded, regardless of its age; -1 for never. */
+    public long copyAfterBytes(TopicConfig topic) {
+        return lagBytes == UNLIMITED ? localRetentionBytes(topic) : lagBytes;
+    }
+
+    /**
+     * The age at which uploaded segments, or all segments if uploads are disabled, are deleted locally; -1 for never.
+     */
+    public long localRetentionMs(TopicConfig topic) {
+        return enabled && !copyDisabled && retentionMs != AS_EVERYWHERE ? retentionMs : topic.retentionMs();
+    }
+
+    /** The size above which segments are deleted locally; -1 for never. */
+    public long localRetentionBytes(TopicConfig topic) {
+        return enabled && !copyDisabled && retentionBytes != AS_EVERYWHERE ? retentionBytes : topic.retentionBytes();
+    }
+
+    /**
+     * Returns an error message if these settings are invalid for the topic, or empty if they are valid or it is not
+     * tiered.
+     */
+    Optional<String> complaint(TopicConfig topic, boolean hasStore) {
+        if (!enabled) {
+            return Optional.empty();
+        }
+        if (!hasStore) {
+            return Optional.of(
+                    "remote.storage.enable requires tiered storage, which is not configured in this cluster. Set"
+                            + " remote.log.storage.system.enable=true and remote.store.bucket on every broker.");
+        }
+        if (topic.asksForCompaction()) {
+            return Optional.of(
+                    "remote.storage.enable requires cleanup.policy=delete. Tiered storage is not supported for"
+                            + " compacted topics.");
+        }
+        return longer("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs())
+                .or(() -> longer("local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
+                .or(() -> other("local.retention.ms", retentionMs, "retention.ms", topic.retentionMs()))
+                .or(() -> other("local.retention.bytes", retentionBytes, "retention.bytes", topic.retentionBytes()))
+                .or(() -> later("remote.copy.lag.ms", lagMs, "local.retention.ms", localRetentionMs(topic)))
+                .or(() ->
+                        later("remote.copy.lag.bytes", lagBytes, "local.retention.bytes", localRetentionBytes(topic)));
+    }
+
+    /** Returns an error message if the change from {@code before} to these settings is not allowed, otherwise empty. */
+    public Optional<String> complaintAfter(TierSettings before) {
+        return before.enabled && !enabled && !deleteOnDisable
+                ? Optional.of(
+                        "Cannot disable remote.storage.enable without specifying what happens to the remote data. To"
+                                + " delete it, also set remote.log.delete.on.disable=true. To stop uploads and keep it"
+                                + " readable, set remote.log.copy.disable=true instead.")
+                : Optional.empty();
+    }
+
+    /** With uploads disabled, local retention must equal total retention. */
+    private Optional<String> other(String localName, long local, String name, long whole) {
+        return copyDisabled && local != AS_EVERYWHERE && local != whole
+                ? Optional.of(
+                        ("With remote.log.copy.disable=true, segments are no longer uploaded, so %s (%d) must be equal"
+                                        + " to %s (%d), or -2.")
+                                .formatted(localName, local, name, whole))
+                : Optional.empty();
+    }
+
+    private static Optional<String> later(String lagName, long lag, String localName, long local) {
+        return local != UNLIMITED && lag > local
+                ? Optional.of(
+                        ("%s (%d) must not be greater than %s (%d), because local segments are deleted only after they"
+                                        + " are uploaded.")
+                                .formatted(lagName, lag, localName, local))
+                : Optional.empty();
+    }
+
+    private static Optional<String> longer(String localName, long local, String name, long whole) {
+        boolean longer = whole != UNLIMITED && local != AS_EVERYWHERE && (local == UNLIMITED || local > whole);
+        return longer
+                ? Optional.of("%s (%d) must not be greater than %s (%d).".formatted(localName, local, name, whole))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,246 @@
+package io.millrace.common.config;
+
+import io.millrace.common.config.key.ConfigTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The effective configs of one topic, under Kafka's names: its overrides on top of the broker's defaults. Immutable;
+ * values are parsed once. Two configs with the same effective values are equal.
+ */
+public final class TopicConfig {
+    private static final TopicConfig DEFAULTS = of(BrokerConfig.defaults(), Map.of());
+
+    private final BrokerConfig broker;
+    private final Map<String, String> overrides;
+    private final TopicSettings settings;
+    private final TierSettings tier;
+
+    private TopicConfig(BrokerConfig broker, Map<String, String> overrides) {
+        this.broker = broker;
+        this.overrides = Map.copyOf(overrides);
+        this.settings = TopicSettings.read(key -> broker.layers()
+                .resource(key, this.overrides, ConfigSource.DYNAMIC_TOPIC)
+                .value());
+        this.tier = broker.hasRemoteStore() ? settings.tier() : settings.tier().withoutStore();
+    }
+
+    /** Returns the config of a topic without overrides on a broker with the default configuration. */
+    public static TopicConfig defaults() {
+        return DEFAULTS;
+    }
+
+    /** Applies a topic's validated overrides on top of the broker's configs. */
+    public static TopicConfig of(BrokerConfig broker, Map<String, String> overrides) {
+        return new TopicConfig(broker, overrides);
+    }
+
+    /**
+     * Returns a copy with one more override, for example {@code with("segment.bytes", "1048576")}. The type is checked
+     * but the bounds are not, so that tests can use tiny segments.
+     */
+    public TopicConfig with(String key, String value) {
+        Map<String, String> copy = new HashMap<>(overrides);
+        copy.put(key, value);
+        return new TopicConfig(broker, copy);
+    }
+
+    /** Validates topic overrides against this broker and returns an error message, or empty if they are valid. */
+    public static Optional<String> complaint(BrokerConfig broker, Map<String, String> overrides) {
+        for (Map.Entry<String, String> override : overrides.entrySet()) {
+            Optional<String> complaint = ConfigTable.TOPIC.complaint(override.getKey(), override.getValue());
+            if (complaint.isPresent()) {
+                return complaint;
+            }
+        }
+        TopicConfig config = of(broker, overrides);
+        if (config.minCompactionLagMs() > config.maxCompactionLagMs()) {
+            return Optional.of("min.compaction.lag.ms (%d) must not be greater than max.compaction.lag.ms (%d)."
+                    .formatted(config.minCompactionLagMs(), config.maxCompactionLagMs()));
+        }
+        return config.settings.tier().complaint(config, broker.hasRemoteStore());
+    }
+
+    /** Returns every listed or set key with its value and source, in table order. */
+    public List<ConfigValue> describe() {
+        return ConfigTable.TOPIC.keys().stream()
+                .filter(key -> !key.hidden() || overrides.containsKey(key.name()))
+                .map(key -> broker.layers().resource(key, overrides, ConfigSource.DYNAMIC_TOPIC))
+                .toList();
+    }
+
+    public int segmentBytes() {
+        return settings.segmentBytes();
+    }
+
+    public long segmentMs() {
+        return settings.segmentMs();
+    }
+
+    public long segmentJitterMs() {
+        return settings.segmentJitterMs();
+    }
+
+    public int segmentIndexBytes() {
+        return settings.segmentIndexBytes();
+    }
+
+    public int indexIntervalBytes() {
+        return settings.indexIntervalBytes();
+    }
+
+    /** -1: unlimited. */
+    public long retentionMs() {
+        return settings.retentionMs();
+    }
+
+    /** -1: unlimited. */
+    public long retentionBytes() {
+        return settings.retentionBytes();
+    }
+
+    /** Whether groups may use this topic as a DLQ. */
+    public boolean takesDeadLetters() {
+        return settings.takesDeadLetters();
+    }
+
+    public boolean cleanupDelete() {
+        return settings.cleanupPolicy().contains("delete");
+    }
+
+    /**
+     * Always false for a tiered topic, whose remote segments keep every record, even if the broker default has changed
+     * to compact.
+     */
+    public boolean cleanupCompact() {
+        return asksForCompaction() && !tier.enabled();
+    }
+
+    /** Whether {@code cleanup.policy} includes {@code compact}, through an override or the default. */
+    public boolean asksForCompaction() {
+        return settings.cleanupPolicy().contains("compact");
+    }
+
+    public long deleteRetentionMs() {
+        return settings.deleteRetentionMs();
+    }
+
+    public long minCompactionLagMs() {
+        return settings.minCompactionLagMs();
+    }
+
+    public long maxCompactionLagMs() {
+        return settings.maxCompactionLagMs();
+    }
+
+    public double minCleanableDirtyRatio() {
+        return settings.minCleanableDirtyRatio();
+    }
+
+    public long fileDeleteDelayMs() {
+        return settings.fileDeleteDelayMs();
+    }
+
+    public int maxMessageBytes() {
+        return settings.maxMessageBytes();
+    }
+
+    /** The size limit for batches that the broker must decompress. */
+    public int maxDecompressedMessageBytes() {
+        return settings.maxDecompressedMessageBytes();
+    }
+
+    public int minInsyncReplicas() {
+        return settings.minInsyncReplicas();
+    }
+
+    /** The minimum acks. A producer's weaker setting is raised to it; -1 means all. */
+    public short acksMin() {
+        return settings.acksMin();
+    }
+
+    public long flushMessages() {
+        return settings.flushMessages();
+    }
+
+    public long flushMs() {
+        return settings.flushMs();
+    }
+
+    /** Whether acks=all waits for fsync. True unless the topic opts out. */
+    public boolean flushBeforeAck() {
+        return settings.flushBeforeAck();
+    }
+
+    /** {@code producer}, {@code uncompressed}, {@code gzip}, {@code snappy}, {@code lz4} or {@code zstd}. */
+    public String compressionType() {
+        return settings.compressionType();
+    }
+
+    /** The level for the codec named by {@code compressionType}; -1 if the codec has no levels. */
+    public int compressionLevel() {
+        return settings.compressionLevel();
+    }
+
+    /** True for {@code message.timestamp.type=LogAppendTime}. */
+    public boolean logAppendTime() {
+        return settings.logAppendTime();
+    }
+
+    public long timestampBeforeMaxMs() {
+        return settings.timestampBeforeMaxMs();
+    }
+
+    public long timestampAfterMaxMs() {
+        return settings.timestampAfterMaxMs();
+    }
+
+    public boolean uncleanLeaderElectionEnable() {
+        return settings.uncleanLeaderElectionEnable();
+    }
+
+    /** The replicas to which this broker, as leader, throttles replication while they are out of sync. */
+    public ThrottledReplicas leaderThrottled() {
+        return settings.leaderThrottled();
+    }
+
+    /** The replicas whose fetches are throttled to their broker's rate while they are out of sync. */
+    public ThrottledReplicas followerThrottled() {
+        return settings.followerThrottled();
+    }
+
+    /**
+     * The tiered storage configs. Always disabled on a broker without remote storage, even if Kafka or another broker
+     * enabled them.
+     */
+    public TierSettings tier() {
+        return tier;
+    }
+
+    /** The schema validation configs. */
+    public SchemaChecks schemaChecks() {
+        return settings.schemaChecks();
+    }
+
+    /** The configs that materialize the topic as a table. */
+    public TableSettings table() {
+        return settings.table();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof TopicConfig config && settings.equals(config.settings) && tier.equals(config.tier);
+    }
+
+    @Override
+    public int hashCode() {
+        return settings.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "TopicConfig" + overrides;
+    }
+}

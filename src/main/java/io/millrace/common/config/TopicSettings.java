@@ -1,0 +1,99 @@
+package io.millrace.common.config;
+
+import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.key.ConfigTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The parsed values of a {@link TopicConfig}, so that requests need no parsing or lookups. Immutable. */
+record TopicSettings(
+        int segmentBytes,
+        long segmentMs,
+        long segmentJitterMs,
+        int segmentIndexBytes,
+        int indexIntervalBytes,
+        long retentionMs,
+        long retentionBytes,
+        List<String> cleanupPolicy,
+        long deleteRetentionMs,
+        long minCompactionLagMs,
+        long maxCompactionLagMs,
+        double minCleanableDirtyRatio,
+        long fileDeleteDelayMs,
+        int maxMessageBytes,
+        int maxDecompressedMessageBytes,
+        int minInsyncReplicas,
+        short acksMin,
+        long flushMessages,
+        long flushMs,
+        boolean flushBeforeAck,
+        String compressionType,
+        int compressionLevel,
+        boolean logAppendTime,
+        long timestampBeforeMaxMs,
+        long timestampAfterMaxMs,
+        boolean uncleanLeaderElectionEnable,
+        ThrottledReplicas leaderThrottled,
+        ThrottledReplicas followerThrottled,
+        boolean takesDeadLetters,
+        SchemaChecks schemaChecks,
+        TierSettings tier,
+        TableSettings table) {
+
+    /** Parses the effective text of every key. */
+    static TopicSettings read(Function<ConfigKey, Optional<String>> textOf) {
+        ConfigValues values = new ConfigValues(ConfigTable.TOPIC, textOf);
+        String compression = values.word("compression.type");
+        return new TopicSettings(
+                values.optionalInteger("internal.segment.bytes").orElseGet(() -> values.integer("segment.bytes")),
+                values.number("segment.ms"),
+                values.number("segment.jitter.ms"),
+                values.integer("segment.index.bytes"),
+                values.integer("index.interval.bytes"),
+                values.number("retention.ms"),
+                values.number("retention.bytes"),
+                values.texts("cleanup.policy"),
+                values.number("delete.retention.ms"),
+                values.number("min.compaction.lag.ms"),
+                values.number("max.compaction.lag.ms"),
+                values.decimal("min.cleanable.dirty.ratio"),
+                values.number("file.delete.delay.ms"),
+                values.integer("max.message.bytes"),
+                values.integer("max.decompressed.message.bytes"),
+                values.integer("min.insync.replicas"),
+                values.word("acks.min").equals("all") ? -1 : Short.parseShort(values.word("acks.min")),
+                values.number("flush.messages"),
+                values.number("flush.ms"),
+                values.flag("flush.before.ack"),
+                compression,
+                ConfigTable.TOPIC.find("compression." + compression + ".level").isPresent()
+                        ? values.integer("compression." + compression + ".level")
+                        : -1,
+                values.word("message.timestamp.type").equals("LogAppendTime"),
+                values.number("message.timestamp.before.max.ms"),
+                values.number("message.timestamp.after.max.ms"),
+                values.flag("unclean.leader.election.enable"),
+                ThrottledReplicas.of(values.texts("leader.replication.throttled.replicas")),
+                ThrottledReplicas.of(values.texts("follower.replication.throttled.replicas")),
+                values.flag("errors.deadletterqueue.group.enable"),
+                new SchemaChecks(
+                        values.flag("confluent.key.schema.validation"),
+                        values.flag("confluent.value.schema.validation"),
+                        subject(values.word("confluent.key.subject.name.strategy")),
+                        subject(values.word("confluent.value.subject.name.strategy"))),
+                TierSettings.of(values),
+                new TableSettings(
+                        values.flag("table.enable"),
+                        values.word("table.mode").equals("latest"),
+                        values.number("table.max.lag.ms"),
+                        values.number("table.min.interval.ms"),
+                        values.number("table.load.timeout.ms"),
+                        values.number("table.hold.retention.ms"),
+                        values.number("table.retention.ms")));
+    }
+
+    private static SchemaChecks.Subject subject(String strategy) {
+        return SchemaChecks.Subject.of(strategy).orElse(SchemaChecks.Subject.TOPIC_NAME);
+    }
+}

@@ -1,0 +1,72 @@
+package io.millrace.common.config.key;
+
+import static io.millrace.common.config.key.ConfigKey.broker;
+import static io.millrace.common.config.key.ConfigType.BOOLEAN;
+import static io.millrace.common.config.key.ConfigType.STRING;
+import static io.millrace.common.config.key.ValueRule.any;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+
+/** Defines the access control configs, with Kafka's names and semantics. */
+public final class AccessKeys {
+    /** The class names of Kafka's built-in authorizers, current and former. */
+    private static final Set<String> KAFKAS = Set.of(
+            "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "kafka.security.authorizer.AclAuthorizer",
+            "kafka.security.auth.SimpleAclAuthorizer");
+
+    static final ValueRule PRINCIPALS = new ValueRule(
+            "a semicolon-separated list of principals such as User:ann",
+            value -> principals((String) value).stream().allMatch(name -> name.indexOf(':') > 0));
+
+    private AccessKeys() {}
+
+    static List<ConfigKey> all() {
+        return List.of(
+                broker(
+                        "authorizer.class.name",
+                        STRING,
+                        "",
+                        new ValueRule(
+                                "org.apache.kafka.metadata.authorizer.StandardAuthorizer or empty (custom authorizers are not"
+                                        + " supported)",
+                                value -> ((String) value).isBlank() || KAFKAS.contains(((String) value).trim())),
+                        "The authorizer. Set it to org.apache.kafka.metadata.authorizer.StandardAuthorizer to enforce"
+                                + " ACLs, which you manage with kafka-acls.sh or 'millrace acl'. If empty, all operations are"
+                                + " allowed."),
+                broker(
+                        "super.users",
+                        STRING,
+                        "",
+                        PRINCIPALS,
+                        "The users, groups and roles that are allowed all operations regardless of ACLs, for example"
+                                + " User:ann;Group:admins;Role:operator."),
+                broker(
+                        "anonymous.principal",
+                        STRING,
+                        "User:ANONYMOUS",
+                        new ValueRule(
+                                "a principal such as User:guest",
+                                value -> ((String) value).trim().indexOf(':') > 0),
+                        "The principal of unauthenticated clients. With a listener prefix, it applies to the clients"
+                                + " of that listener."),
+                broker(
+                        "allow.everyone.if.no.acl.found",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether all principals are allowed all operations on a topic, group or other resource that"
+                                + " has no ACLs."));
+    }
+
+    /** Parses a list of principals, accepting several spellings of the user principal type. */
+    public static List<String> principals(String list) {
+        return Arrays.stream(list.split(";", -1))
+                .map(String::trim)
+                .filter(name -> !name.isEmpty())
+                .map(name -> name.regionMatches(true, 0, "User:", 0, 5) ? "User:" + name.substring(5) : name)
+                .toList();
+    }
+}

@@ -1,0 +1,84 @@
+package io.millrace.common.config.key;
+
+import static io.millrace.common.config.key.ConfigKey.broker;
+import static io.millrace.common.config.key.ConfigType.BOOLEAN;
+import static io.millrace.common.config.key.ConfigType.INT;
+import static io.millrace.common.config.key.ConfigType.LIST;
+import static io.millrace.common.config.key.ConfigType.LONG;
+import static io.millrace.common.config.key.ConfigType.PASSWORD;
+import static io.millrace.common.config.key.ConfigType.STRING;
+import static io.millrace.common.config.key.ValueRule.any;
+import static io.millrace.common.config.key.ValueRule.atLeast;
+import static io.millrace.common.config.key.ValueRule.between;
+
+import java.util.List;
+
+/** Defines the authentication configs. Each can also be set per listener; see {@link PortKeys}. */
+final class AuthenticationKeys {
+    private AuthenticationKeys() {}
+
+    static List<ConfigKey> all() {
+        return List.of(
+                broker(
+                                "sasl.enabled.mechanisms",
+                                LIST,
+                                "",
+                                any(),
+                                "The SASL mechanisms enabled on SASL_SSL and SASL_PLAINTEXT listeners: SCRAM-SHA-512,"
+                                        + " SCRAM-SHA-256, PLAIN, and OAUTHBEARER if sasl.oauthbearer.jwks.endpoint.url is set. If not"
+                                        + " set, all of them are enabled, but PLAIN and OAUTHBEARER only over TLS or from localhost.")
+                        .unset(),
+                broker(
+                                "sasl.jaas.config",
+                                PASSWORD,
+                                "",
+                                any(),
+                                "The JAAS configuration that defines SASL/PLAIN users in addition to those created with"
+                                        + " 'millrace user create'. For example,"
+                                        + " org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"password\";"
+                                        + " defines the user ann.")
+                        .unset()
+                        .confidential(),
+                broker(
+                        "connections.max.reauth.ms",
+                        LONG,
+                        "0",
+                        atLeast(0),
+                        "The time after which a client must re-authenticate on an open connection. If 0,"
+                                + " re-authentication is not required."),
+                broker(
+                        "connection.failed.authentication.delay.ms",
+                        INT,
+                        "100",
+                        between(0, 60_000),
+                        "The delay before the broker responds to a failed authentication. It doubles with each"
+                                + " failure from the same IP address, up to 5 seconds."),
+                broker(
+                        "sasl.server.max.receive.size",
+                        INT,
+                        "524288",
+                        atLeast(1024),
+                        "The maximum size of a request from a client that has not yet authenticated."),
+                broker(
+                        "security.open.acknowledged",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether the broker is intentionally reachable from the network without authentication. If"
+                                + " false, such a broker shows a warning at startup, at /ready and in the console."),
+                broker(
+                                "security.secrets.dir",
+                                STRING,
+                                "",
+                                any(),
+                                "The directory that holds the broker's generated TLS keys and initial credentials. It is set"
+                                        + " by 'millrace start --listen'.")
+                        .unset(),
+                broker(
+                        "login.timeout.ms",
+                        INT,
+                        "10000",
+                        between(100, 3_600_000),
+                        "The maximum time for a client to complete the TLS handshake and authentication."));
+    }
+}

@@ -1,0 +1,137 @@
+package io.millrace.common.config.key;
+
+import static io.millrace.common.config.key.ConfigKey.broker;
+import static io.millrace.common.config.key.ConfigType.BOOLEAN;
+import static io.millrace.common.config.key.ConfigType.INT;
+import static io.millrace.common.config.key.ConfigType.LIST;
+import static io.millrace.common.config.key.ConfigType.LONG;
+import static io.millrace.common.config.key.ConfigType.STRING;
+import static io.millrace.common.config.key.ValueRule.any;
+import static io.millrace.common.config.key.ValueRule.atLeast;
+import static io.millrace.common.config.key.ValueRule.between;
+import static io.millrace.common.config.key.ValueRule.oneOfInAnyCase;
+
+import java.util.List;
+
+/** Defines the cluster membership configs. */
+final class ClusterKeys {
+    private ClusterKeys() {}
+
+    static List<ConfigKey> all() {
+        return List.of(
+                broker(
+                                "cluster",
+                                LIST,
+                                "",
+                                any(),
+                                "The cluster addresses of the brokers, as a comma-separated list of host:port pairs. Use the"
+                                        + " same list on every broker. If not set, the broker runs standalone.")
+                        .unset(),
+                broker(
+                        "cluster.name",
+                        STRING,
+                        "millrace",
+                        any(),
+                        "The name of the cluster. Brokers with different cluster names do not join each other."),
+                broker(
+                                "cluster.listen",
+                                STRING,
+                                "",
+                                any(),
+                                "The host:port that this broker binds to for cluster membership traffic. If not set, the"
+                                        + " broker uses the first address in the cluster config that is local and not in use.")
+                        .unset(),
+                broker(
+                        "replication.port",
+                        INT,
+                        "0",
+                        between(0, 65_535),
+                        "The port on which this broker serves replication requests from followers, on the host of its"
+                                + " cluster address. If 0, a free port is chosen."),
+                broker(
+                        "cluster.messages.port",
+                        INT,
+                        "0",
+                        between(0, 65_535),
+                        "The port on which this broker receives inter-broker messages, on the host of its cluster"
+                                + " address. If 0, a free port is chosen."),
+                broker(
+                                "cluster.config",
+                                STRING,
+                                "",
+                                any(),
+                                "The path of a Hazelcast configuration file (XML or YAML), for discovery mechanisms other"
+                                        + " than a static address list.")
+                        .unset(),
+                broker(
+                                "cluster.ca",
+                                STRING,
+                                "",
+                                any(),
+                                "The PEM file created by 'millrace cluster ca', which must be the same on every broker. It"
+                                        + " enables mutual TLS between brokers, so only brokers that have the file can join. If not"
+                                        + " set, the inter-broker ports are unauthenticated.")
+                        .unset(),
+                broker(
+                        "cluster.ca.mode",
+                        STRING,
+                        "required",
+                        oneOfInAnyCase("required", "optional"),
+                        "Whether inter-broker mutual TLS is required. Use optional to accept brokers without"
+                                + " cluster.ca while you enable it with a rolling restart."),
+                broker(
+                                "node.draining",
+                                BOOLEAN,
+                                "false",
+                                any(),
+                                "Whether the broker is being drained: its replicas are moved to other brokers and it is"
+                                        + " assigned no new ones. Set it dynamically for a single broker.")
+                        .dynamic(),
+                broker(
+                                "leader.replication.throttled.rate",
+                                LONG,
+                                "9223372036854775807",
+                                atLeast(1),
+                                "The maximum rate, in bytes per second, at which a leader sends data to out-of-sync replicas."
+                                        + " It applies to the replicas listed in the topic config"
+                                        + " leader.replication.throttled.replicas.")
+                        .dynamic(),
+                broker(
+                                "follower.replication.throttled.rate",
+                                LONG,
+                                "9223372036854775807",
+                                atLeast(1),
+                                "The maximum rate, in bytes per second, at which a broker fetches data for its out-of-sync"
+                                        + " replicas. It applies to the replicas listed in the topic config"
+                                        + " follower.replication.throttled.replicas.")
+                        .dynamic(),
+                broker(
+                                "replica.alter.log.dirs.io.max.bytes.per.second",
+                                LONG,
+                                "9223372036854775807",
+                                atLeast(1),
+                                "The maximum rate, in bytes per second, at which replicas are moved between the log"
+                                        + " directories of a broker.")
+                        .dynamic(),
+                broker(
+                                "auto.leader.rebalance.enable",
+                                BOOLEAN,
+                                "true",
+                                any(),
+                                "Whether leadership is automatically moved back to the preferred replica.")
+                        .dynamic(),
+                broker(
+                        "leader.imbalance.check.interval.seconds",
+                        LONG,
+                        "300",
+                        atLeast(1),
+                        "The interval at which the controller checks for leader imbalance."),
+                broker(
+                        "leader.imbalance.per.broker.percentage",
+                        INT,
+                        "10",
+                        between(0, 100),
+                        "The maximum percentage of a broker's preferred partitions that other brokers can lead before"
+                                + " leadership is moved back to it."));
+    }
+}

@@ -1,0 +1,454 @@
+package io.millrace.common.config.key;
+
+import static io.millrace.common.config.key.ConfigKey.topic;
+import static io.millrace.common.config.key.ConfigType.BOOLEAN;
+import static io.millrace.common.config.key.ConfigType.DOUBLE;
+import static io.millrace.common.config.key.ConfigType.INT;
+import static io.millrace.common.config.key.ConfigType.LIST;
+import static io.millrace.common.config.key.ConfigType.LONG;
+import static io.millrace.common.config.key.ConfigType.STRING;
+import static io.millrace.common.config.key.ValueRule.any;
+import static io.millrace.common.config.key.ValueRule.atLeast;
+import static io.millrace.common.config.key.ValueRule.between;
+import static io.millrace.common.config.key.ValueRule.betweenOr;
+import static io.millrace.common.config.key.ValueRule.fields;
+import static io.millrace.common.config.key.ValueRule.oneOf;
+import static io.millrace.common.config.key.ValueRule.onlyFalse;
+import static io.millrace.common.config.key.ValueRule.replicas;
+import static io.millrace.common.config.key.ValueRule.someOf;
+import static io.millrace.common.config.key.ValueRule.subjectStrategy;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Defines the configs that a topic can override: all of Kafka's, and Millrace's own, such as {@code acks.min}, {@code
+ * flush.before.ack}, {@code description} and {@code owner}.
+ */
+final class TopicKeys {
+    private static final long MS_PER_HOUR = 3_600_000L;
+    private static final long MS_PER_MINUTE = 60_000L;
+    private static final String LONG_MAX = "9223372036854775807";
+
+    private static final String TOPIC_NAME_STRATEGY = "io.confluent.kafka.serializers.subject.TopicNameStrategy";
+
+    private TopicKeys() {}
+
+    static List<ConfigKey> all() {
+        return Stream.of(segments(), retention(), messages(), schemas(), durability(), tables(), tiering())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<ConfigKey> segments() {
+        return List.of(
+                topic("segment.bytes", INT, "1073741824", atLeast(1 << 20), "The maximum size of a log segment file.")
+                        .fallsBackTo("log.segment.bytes"),
+                topic(
+                                "internal.segment.bytes",
+                                INT,
+                                "0",
+                                atLeast(0),
+                                "The segment size without a lower bound. For testing only.")
+                        .unset()
+                        .concealed(),
+                topic(
+                                "segment.ms",
+                                LONG,
+                                "604800000",
+                                atLeast(1),
+                                "The age at which the active segment is rolled even if it is not full.")
+                        .fallsBackTo("log.roll.ms")
+                        .fallsBackTo("log.roll.hours", MS_PER_HOUR),
+                topic(
+                                "segment.jitter.ms",
+                                LONG,
+                                "0",
+                                atLeast(0),
+                                "The maximum random time subtracted from segment.ms, so that partitions do not all roll their"
+                                        + " segments at the same time.")
+                        .fallsBackTo("log.roll.jitter.ms")
+                        .fallsBackTo("log.roll.jitter.hours", MS_PER_HOUR),
+                topic(
+                                "segment.index.bytes",
+                                INT,
+                                "10485760",
+                                atLeast(4),
+                                "The maximum size of each index file of a segment.")
+                        .fallsBackTo("log.index.size.max.bytes"),
+                topic(
+                                "index.interval.bytes",
+                                INT,
+                                "4096",
+                                atLeast(0),
+                                "The number of record bytes between two index entries.")
+                        .fallsBackTo("log.index.interval.bytes"),
+                topic(
+                                "preallocate",
+                                BOOLEAN,
+                                "false",
+                                onlyFalse("preallocation of whole segment files is not supported"),
+                                "Whether a new segment file is preallocated at its full size. Only false is supported.")
+                        .fallsBackTo("log.preallocate"),
+                topic(
+                                "file.delete.delay.ms",
+                                LONG,
+                                "60000",
+                                atLeast(0),
+                                "The delay between the removal of a file from the log and its deletion from disk.")
+                        .fallsBackTo("log.segment.delete.delay.ms"));
+    }
+
+    private static List<ConfigKey> retention() {
+        return List.of(
+                topic(
+                                "cleanup.policy",
+                                LIST,
+                                "delete",
+                                someOf("compact", "delete"),
+                                "The cleanup policy for old segments: delete removes them by age and size, and compact keeps"
+                                        + " the latest record for each key. The two can be combined.")
+                        .fallsBackTo("log.cleanup.policy"),
+                topic(
+                                "retention.ms",
+                                LONG,
+                                "604800000",
+                                atLeast(-1),
+                                "The age at which records become eligible for deletion. If -1, there is no time limit.")
+                        .fallsBackTo("log.retention.ms")
+                        .fallsBackTo("log.retention.minutes", MS_PER_MINUTE)
+                        .fallsBackTo("log.retention.hours", MS_PER_HOUR),
+                topic(
+                                "retention.bytes",
+                                LONG,
+                                "-1",
+                                any(),
+                                "The size of a partition above which its oldest segments are deleted. If -1, there is no size"
+                                        + " limit.")
+                        .fallsBackTo("log.retention.bytes"),
+                topic(
+                                "delete.retention.ms",
+                                LONG,
+                                "86400000",
+                                atLeast(0),
+                                "The minimum time for which compaction retains a tombstone. A tombstone is removed only after"
+                                        + " every replica has it.")
+                        .fallsBackTo("log.cleaner.delete.retention.ms"),
+                topic(
+                                "min.compaction.lag.ms",
+                                LONG,
+                                "0",
+                                atLeast(0),
+                                "The minimum age of a record before it can be compacted.")
+                        .fallsBackTo("log.cleaner.min.compaction.lag.ms"),
+                topic(
+                                "max.compaction.lag.ms",
+                                LONG,
+                                LONG_MAX,
+                                atLeast(1),
+                                "The maximum time that a record can remain uncompacted.")
+                        .fallsBackTo("log.cleaner.max.compaction.lag.ms"),
+                topic(
+                                "min.cleanable.dirty.ratio",
+                                DOUBLE,
+                                "0.5",
+                                between(0, 1),
+                                "The fraction of uncompacted bytes at which a log becomes eligible for compaction.")
+                        .fallsBackTo("log.cleaner.min.cleanable.ratio"));
+    }
+
+    private static List<ConfigKey> messages() {
+        return List.of(
+                topic("max.message.bytes", INT, "1048588", atLeast(0), "The maximum size of a record batch.")
+                        .fallsBackTo("message.max.bytes"),
+                topic(
+                                "max.decompressed.message.bytes",
+                                INT,
+                                "2147483639",
+                                between(1, 2_147_483_639),
+                                "The maximum decompressed size of a record batch. It applies when the broker has to"
+                                        + " decompress the batch.")
+                        .fallsBackTo("max.decompressed.message.bytes"),
+                topic(
+                                "compression.type",
+                                STRING,
+                                "producer",
+                                oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"),
+                                "The compression codec with which batches are stored. The value producer keeps the codec that"
+                                        + " the producer used.")
+                        .fallsBackTo("compression.type"),
+                topic(
+                                "compression.gzip.level",
+                                INT,
+                                "-1",
+                                betweenOr(1, 9, -1),
+                                "The compression level when compression.type is gzip.")
+                        .fallsBackTo("compression.gzip.level"),
+                topic(
+                                "compression.lz4.level",
+                                INT,
+                                "9",
+                                between(1, 17),
+                                "The compression level when compression.type is lz4.")
+                        .fallsBackTo("compression.lz4.level"),
+                topic(
+                                "compression.zstd.level",
+                                INT,
+                                "3",
+                                between(-131_072, 22),
+                                "The compression level when compression.type is zstd.")
+                        .fallsBackTo("compression.zstd.level"),
+                topic(
+                                "message.timestamp.type",
+                                STRING,
+                                "CreateTime",
+                                oneOf("CreateTime", "LogAppendTime"),
+                                "Whether records keep the producer's timestamp (CreateTime) or are given the broker's time"
+                                        + " (LogAppendTime).")
+                        .fallsBackTo("log.message.timestamp.type"),
+                topic(
+                                "message.timestamp.before.max.ms",
+                                LONG,
+                                LONG_MAX,
+                                atLeast(0),
+                                "The maximum time by which a record's timestamp can be earlier than the broker's clock.")
+                        .fallsBackTo("log.message.timestamp.before.max.ms"),
+                topic(
+                                "message.timestamp.after.max.ms",
+                                LONG,
+                                "3600000",
+                                atLeast(0),
+                                "The maximum time by which a record's timestamp can be later than the broker's clock.")
+                        .fallsBackTo("log.message.timestamp.after.max.ms"));
+    }
+
+    private static List<ConfigKey> schemas() {
+        return List.of(
+                topic(
+                        "confluent.key.schema.validation",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether record keys must carry the ID of a schema that is registered for the topic. See"
+                                + " confluent.value.schema.validation."),
+                topic(
+                        "confluent.value.schema.validation",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether record values must carry the ID of a schema that is registered for the topic. Other"
+                                + " records are rejected with INVALID_RECORD. Only the schema ID is checked. Compressed batches"
+                                + " must be decompressed for this, which costs CPU time."),
+                topic(
+                        "confluent.key.subject.name.strategy",
+                        STRING,
+                        TOPIC_NAME_STRATEGY,
+                        subjectStrategy(),
+                        "The subject name strategy that determines the subject under which key schemas must be"
+                                + " registered, as in the serializer configuration."),
+                topic(
+                        "confluent.value.subject.name.strategy",
+                        STRING,
+                        TOPIC_NAME_STRATEGY,
+                        subjectStrategy(),
+                        "The subject name strategy that determines the subject under which value schemas must be"
+                                + " registered, as in the serializer configuration."));
+    }
+
+    private static List<ConfigKey> durability() {
+        return List.of(
+                topic(
+                        "acks.min",
+                        STRING,
+                        "0",
+                        oneOf("0", "1", "all"),
+                        "The minimum acks level for the topic. A weaker acks value from a producer is raised to this"
+                                + " level, so that all records have the same durability."),
+                topic(
+                                "flush.before.ack",
+                                BOOLEAN,
+                                "true",
+                                any(),
+                                "Whether a produce request with acks=all is acknowledged only after the batch is fsynced.")
+                        .fallsBackTo("log.flush.before.ack"),
+                topic(
+                                "flush.messages",
+                                LONG,
+                                LONG_MAX,
+                                atLeast(1),
+                                "The number of records after which the log is fsynced.")
+                        .fallsBackTo("log.flush.interval.messages"),
+                topic("flush.ms", LONG, LONG_MAX, atLeast(0), "The time after which the log is fsynced.")
+                        .fallsBackTo("log.flush.interval.ms"),
+                topic(
+                                "min.insync.replicas",
+                                INT,
+                                "1",
+                                atLeast(1),
+                                "The minimum number of in-sync replicas required to accept a write with acks=all.")
+                        .fallsBackTo("min.insync.replicas"),
+                topic(
+                                "unclean.leader.election.enable",
+                                BOOLEAN,
+                                "false",
+                                onlyFalse(
+                                        "out-of-sync replicas can only be elected manually (ElectLeaders, or 'millrace partition"
+                                                + " elect --unclean')"),
+                                "Whether an out-of-sync replica is automatically elected leader when no in-sync replica is"
+                                        + " available, which loses records. Only false is supported.")
+                        .fallsBackTo("unclean.leader.election.enable"),
+                topic(
+                        "leader.replication.throttled.replicas",
+                        LIST,
+                        "",
+                        replicas(),
+                        "The replicas whose replication is throttled on the leader."),
+                topic(
+                        "follower.replication.throttled.replicas",
+                        LIST,
+                        "",
+                        replicas(),
+                        "The replicas whose replication is throttled on the follower."),
+                topic(
+                        "key.schema.subject",
+                        STRING,
+                        "",
+                        any(),
+                        "The subject whose latest schema is used to decode keys that have no schema ID, when records"
+                                + " are viewed or written to a table. The schema can be Avro, or a Protobuf file, whose first"
+                                + " message type is used."),
+                topic(
+                        "value.schema.subject",
+                        STRING,
+                        "",
+                        any(),
+                        "The subject whose latest schema is used to decode values that have no schema ID. See"
+                                + " key.schema.subject."),
+                topic(
+                        "masked.fields",
+                        STRING,
+                        "",
+                        fields(),
+                        "The fields that are masked over HTTP and in the console for principals that have masked"
+                                + " access to the topic but no READ permission on it."),
+                topic("description", STRING, "", any(), "A description of the topic, shown in the console."),
+                topic("owner", STRING, "", any(), "The owner of the topic, such as a team or an email address."),
+                topic(
+                        "errors.deadletterqueue.group.enable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether groups can use this topic as a DLQ."));
+    }
+
+    private static List<ConfigKey> tables() {
+        return List.of(
+                topic(
+                        "table.enable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether the topic is also exposed as an Apache Iceberg table, starting from its first"
+                                + " record. When it is disabled, the existing table is kept but no longer updated."),
+                topic(
+                        "table.mode",
+                        STRING,
+                        "all",
+                        oneOf("all", "latest"),
+                        "Whether the table has a row for every record (all) or only for the latest record of each key"
+                                + " (latest), in which case a tombstone deletes the row. An existing table keeps the mode that"
+                                + " it was created with."),
+                topic(
+                        "table.max.lag.ms",
+                        LONG,
+                        "300000",
+                        atLeast(1_000),
+                        "The maximum time before a record is committed to the table, if no client loads the table"
+                                + " earlier."),
+                topic(
+                        "table.min.interval.ms",
+                        LONG,
+                        "0",
+                        atLeast(0),
+                        "The maximum staleness of the table when a client loads it. If 0, the table includes every"
+                                + " record that was acknowledged before the request."),
+                topic(
+                        "table.load.timeout.ms",
+                        LONG,
+                        "2000",
+                        between(0, 60_000),
+                        "The maximum time that a request to load the table waits for the newest records. After this"
+                                + " time, the table is returned in its current state."),
+                topic(
+                        "table.hold.retention.ms",
+                        LONG,
+                        "86400000",
+                        atLeast(0),
+                        "The maximum time beyond its retention for which the topic keeps records that are not yet in"
+                                + " the table, unless disk space is low. If 0, retention does not wait for the table."),
+                topic(
+                        "table.retention.ms",
+                        LONG,
+                        "-1",
+                        atLeast(-1),
+                        "The age at which rows are deleted from the table, independently of the topic's retention."
+                                + " Rows are deleted in whole files. If -1, rows are kept indefinitely."));
+    }
+
+    private static List<ConfigKey> tiering() {
+        return List.of(
+                topic(
+                        "remote.storage.enable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether closed segments are uploaded to remote storage. Their local copies are then deleted"
+                                + " according to local.retention.ms and local.retention.bytes."),
+                topic(
+                        "remote.log.copy.disable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether to stop uploading segments. Existing remote segments stay readable until their"
+                                + " retention expires."),
+                topic(
+                        "remote.log.delete.on.disable",
+                        BOOLEAN,
+                        "false",
+                        any(),
+                        "Whether all remote segments are deleted when remote.storage.enable is set to false. It must"
+                                + " be true to disable tiered storage for the topic."),
+                topic(
+                                "remote.copy.lag.ms",
+                                LONG,
+                                "0",
+                                atLeast(-1),
+                                "The age at which a closed segment is uploaded, unless remote.copy.lag.bytes is reached"
+                                        + " first. If 0, it is uploaded immediately. If -1, the value of local.retention.ms is used.")
+                        .fallsBackTo("log.remote.copy.lag.ms"),
+                topic(
+                                "remote.copy.lag.bytes",
+                                LONG,
+                                "-1",
+                                atLeast(-1),
+                                "The amount of newer data that must follow a closed segment before it is uploaded, unless"
+                                        + " remote.copy.lag.ms is reached first. If -1, the value of local.retention.bytes is used.")
+                        .fallsBackTo("log.remote.copy.lag.bytes"),
+                topic(
+                                "local.retention.ms",
+                                LONG,
+                                "-2",
+                                atLeast(-2),
+                                "The age at which uploaded segments are deleted from local disk. If -2, the value of"
+                                        + " retention.ms is used.")
+                        .fallsBackTo("log.local.retention.ms"),
+                topic(
+                                "local.retention.bytes",
+                                LONG,
+                                "-2",
+                                atLeast(-2),
+                                "The local size of a partition above which uploaded segments are deleted from local disk. If"
+                                        + " -2, the value of retention.bytes is used.")
+                        .fallsBackTo("log.local.retention.bytes"));
+    }
+}

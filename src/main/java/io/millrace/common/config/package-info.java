@@ -1,0 +1,8 @@
+/**
+ * Typed and validated broker, topic and group configs, and the layers that they are resolved from. Pure. May use common
+ * and common.config.key.
+ */
+@NullMarked
+package io.millrace.common.config;
+
+import org.jspecify.annotations.NullMarked;

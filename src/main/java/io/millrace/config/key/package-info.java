@@ -1,7 +1,0 @@
-/**
- * The definitions of all config keys, one class per subject, and the tables that list them. Pure. May use common.
- */
-@NullMarked
-package io.millrace.config.key;
-
-import org.jspecify.annotations.NullMarked;

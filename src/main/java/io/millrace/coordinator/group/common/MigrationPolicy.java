@@ -1,0 +1,42 @@
+package io.millrace.coordinator.group.common;
+
+import java.util.Locale;
+
+/**
+ * The values of {@code group.consumer.migration.policy}, which controls whether a non-empty group may change its
+ * protocol.
+ */
+public enum MigrationPolicy {
+    /** Both upgrade and downgrade are allowed. */
+    BIDIRECTIONAL(true, true),
+
+    /** A classic group may become a consumer group. */
+    UPGRADE(true, false),
+
+    /** A consumer group may become a classic group. */
+    DOWNGRADE(false, true),
+
+    /** Only groups without members change their protocol. */
+    DISABLED(false, false);
+
+    private final boolean upgrades;
+    private final boolean downgrades;
+
+    MigrationPolicy(boolean upgrades, boolean downgrades) {
+        this.upgrades = upgrades;
+        this.downgrades = downgrades;
+    }
+
+    /** Parses a config value. */
+    public static MigrationPolicy of(String name) {
+        return valueOf(name.toUpperCase(Locale.ROOT));
+    }
+
+    public boolean upgrades() {
+        return upgrades;
+    }
+
+    public boolean downgrades() {
+        return downgrades;
+    }
+}

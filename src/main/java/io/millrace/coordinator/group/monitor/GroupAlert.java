@@ -1,0 +1,47 @@
+package io.millrace.coordinator.group.monitor;
+
+/**
+ * An alert about a group. A group has at most one alert of each kind. Immutable.
+ *
+ * @param message what is wrong, where, and how badly, as of the latest check
+ * @param raisedMs the wall-clock time at which it was raised
+ */
+public record GroupAlert(Kind kind, String groupId, String message, long raisedMs) {
+    /** The type of an alert. */
+    public enum Kind {
+        /** The group's lag exceeds the threshold. */
+        LAG("lag"),
+
+        /** A subscribed partition is not assigned to any member. */
+        NO_OWNER("no-owner"),
+
+        /** Retention has deleted unconsumed records, or is about to. */
+        DATA_LOSS("data-loss"),
+
+        /** The group has members but makes no progress: they wait for one that does not rejoin, or do not commit. */
+        STANDSTILL("standstill"),
+
+        /** The group rebalances repeatedly because members are lost or too slow. */
+        REBALANCES("rebalances"),
+
+        /** Successive consumers of a partition fail at the same record. */
+        POISON("poison"),
+
+        /** Failed records are waiting because they cannot be written to the DLQ. */
+        DEAD_LETTERS("dead-letters"),
+
+        /** So many records are being dead-lettered that a dependency of the consumers is probably down. */
+        DEAD_LETTER_FLOOD("dead-letter-flood");
+
+        private final String label;
+
+        Kind(String label) {
+            this.label = label;
+        }
+
+        /** Returns the name used in logs, events and metrics. */
+        public String label() {
+            return label;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.millrace.coordinator.group.monitor;
+
+import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
+import io.millrace.coordinator.group.monitor.Hysteresis.Level;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The alerts for the groups that one broker coordinates. Owned by the monitor. Holds a condition of each kind for every
+ * observed group, and a forecast for each of their partitions.
+ *
+ * <p>Abandoned groups must not drown out important alerts, so an empty group raises an alert only while the number of
+ * active alerts of that kind is below a limit. The limit is higher for a group that has lost its members than for one
+ * that was never seen with any.
+ */
+public final class GroupAlerts {
+
+    static final int MAX_OF_ABANDONED_GROUPS = 100;
+    static final int MAX_OF_EMPTIED_GROUPS = 500;
+
+    private final AlertRules rules;
+    private final Map<String, WatchedGroup> groups = new HashMap<>();
+    private final Map<Kind, Map<String, GroupAlert>> standing = new EnumMap<>(Kind.class);
+    private final List<GroupAlert> raised = new ArrayList<>();
+    private final List<GroupAlert> cleared = new ArrayList<>();
+
+    public GroupAlerts(AlertRules rules) {
+        this.rules = rules;
+    }
+
+    /** The newly raised alerts, the newly cleared ones, and all active ones. Immutable. */
+    public record Changes(List<GroupAlert> raised, List<GroupAlert> cleared, List<GroupAlert> standing) {}
+
+    /** Evaluates one check of a group. */
+    public void observe(GroupLag look, long nowMs) {
+        WatchedGroup group = groups.computeIfAbsent(look.groupId(), id -> new WatchedGroup(rules));
+        boolean hasMembers = !look.view().members().isEmpty();
+        group.hadMembers |= hasMembers;
+        int limit = hasMembers ? Integer.MAX_VALUE : group.hadMembers ? MAX_OF_EMPTIED_GROUPS : MAX_OF_ABANDONED_GROUPS;
+        for (GroupFinding finding : group.findings.of(look, nowMs)) {
+            boolean isRaised = group.condition(finding.kind(), rules).observe(finding.level(), nowMs);
+            judge(look.groupId(), finding, isRaised, limit, nowMs);
+        }
+    }
+
+    private void judge(String groupId, GroupFinding finding, boolean isRaised, int limit, long nowMs) {
+        Kind kind = finding.kind();
+        Map<String, GroupAlert> ofKind = standing.computeIfAbsent(kind, unused -> new LinkedHashMap<>());
+        GroupAlert before = ofKind.get(groupId);
+        if (!isRaised && before != null) {
+            ofKind.remove(groupId);
+            cleared.add(new GroupAlert(kind, groupId, finding.message(), before.raisedMs()));
+        } else if (isRaised && finding.level() == Level.BAD && (before != null || ofKind.size() < limit)) {
+            // Only a bad finding sets the message: until the alert is cleared it keeps reporting what was wrong.
+            GroupAlert alert =
+                    new GroupAlert(kind, groupId, finding.message(), before == null ? nowMs : before.raisedMs());
+            ofKind.put(groupId, alert);
+            if (before == null) {
+                raised.add(alert);
+            }
+        }
+    }
+
+    /** Clears the alerts of a group and drops its state. */
+    public void forget(String groupId) {
+        if (groups.remove(groupId) != null) {
+            standing.values().stream()
+                    .map(ofKind -> ofKind.remove(groupId))
+                    .filter(Objects::nonNull)
+                    .forEach(cleared::add);
+        }
+    }
+
+    /** Returns the changes since the last call. */
+    public Changes drainChanges() {
+        Changes changes = new Changes(
+                List.copyOf(raised),
+                List.copyOf(cleared),
+                standing.values().stream()
+                        .flatMap(ofKind -> ofKind.values().stream())
+                        .toList());
+        raised.clear();
+        cleared.clear();
+        return changes;
+    }
+
+    /** The state of one group between checks. */
+    private static final class WatchedGroup {
+
+        private final GroupFindings findings;
+        private final Map<Kind, Hysteresis> conditions = new EnumMap<>(Kind.class);
+        private boolean hadMembers;
+
+        private WatchedGroup(AlertRules rules) {
+            findings = new GroupFindings(rules);
+        }
+
+        private Hysteresis condition(Kind kind, AlertRules rules) {
+            return conditions.computeIfAbsent(
+                    kind,
+                    unused -> new Hysteresis(kind == Kind.NO_OWNER ? rules.ownerlessMs() : 0, rules.clearAfterMs()));
+        }
+    }
+}

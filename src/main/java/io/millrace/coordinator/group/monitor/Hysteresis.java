@@ -1,0 +1,45 @@
+package io.millrace.coordinator.group.monitor;
+
+/**
+ * A condition that is raised after being bad for a minimum time and cleared after being good for a minimum time.
+ * Otherwise it keeps its state. Owned by the monitor.
+ */
+final class Hysteresis {
+    /** The result of one check. */
+    enum Level {
+        GOOD,
+        /** Neither bad enough to raise nor good enough to clear. */
+        BETWEEN,
+        BAD
+    }
+
+    private final long raiseAfterMs;
+    private final long clearAfterMs;
+    private Level level = Level.GOOD;
+    private long levelSinceMs;
+    private boolean raised;
+
+    Hysteresis(long raiseAfterMs, long clearAfterMs) {
+        this.raiseAfterMs = raiseAfterMs;
+        this.clearAfterMs = clearAfterMs;
+    }
+
+    /** Records one check and returns whether the condition is now raised. */
+    boolean observe(Level now, long nowMs) {
+        if (now != level) {
+            level = now;
+            levelSinceMs = nowMs;
+        }
+        long heldMs = nowMs - levelSinceMs;
+        if (level == Level.BAD && heldMs >= raiseAfterMs) {
+            raised = true;
+        } else if (level == Level.GOOD && heldMs >= clearAfterMs) {
+            raised = false;
+        }
+        return raised;
+    }
+
+    boolean isRaised() {
+        return raised;
+    }
+}

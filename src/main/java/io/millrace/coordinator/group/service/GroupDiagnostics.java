@@ -1,0 +1,41 @@
+package io.millrace.coordinator.group.service;
+
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.group.command.RebalanceHistory;
+import io.millrace.coordinator.group.monitor.GroupAlert;
+import io.millrace.coordinator.group.monitor.GroupLag;
+import io.millrace.coordinator.group.monitor.GroupSummary;
+import io.millrace.coordinator.group.monitor.LagSeries;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Lag, rebalance history and alerts of the groups that this broker coordinates. Implementations must be thread-safe.
+ */
+public interface GroupDiagnostics {
+    /** The event bus address for rebalances, in the JSON format of {@code GroupEvents}. */
+    String REBALANCES = "millrace.groups.rebalances";
+
+    /** The event bus address for raised and cleared alerts, in the JSON format of {@code GroupEvents}. */
+    String ALERTS = "millrace.groups.alerts";
+
+    /** Returns a group's current lag, or NOT_COORDINATOR if another broker coordinates it. */
+    Future<Outcome<GroupLag>> lag(String groupId);
+
+    /** Returns a group's recent rebalances, or NOT_COORDINATOR if another broker coordinates it. */
+    Future<Outcome<RebalanceHistory.Reply>> history(String groupId);
+
+    /**
+     * Returns a group's lag in the given topics over the recent monitoring rounds; empty if another broker coordinates
+     * it.
+     */
+    Future<LagSeries> course(String groupId, int mostPartitions, Predicate<String> topics);
+
+    /** The groups that this broker coordinates, by ID, each as of its latest check. A live view; a new group is missing until its first check. */
+    Map<String, GroupSummary> latest();
+
+    /** Returns the active alerts as of the latest monitoring round. */
+    List<GroupAlert> alerts();
+}

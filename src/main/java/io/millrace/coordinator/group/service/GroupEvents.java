@@ -1,0 +1,55 @@
+package io.millrace.coordinator.group.service;
+
+import io.millrace.common.AlertNames;
+import io.millrace.coordinator.group.command.Rebalance;
+import io.millrace.coordinator.group.monitor.GroupAlert;
+import io.millrace.coordinator.group.monitor.GroupAlerts;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * Publishes group events on the event bus, for listeners on any broker. Stateless and thread-safe.
+ *
+ * <pre>
+ *  rebalance: {"group", "generation", "began_ms", "took_ms", "members", "reasons": [], "trouble"}
+ *  alert:     {"alert", "name", "group", "raised": true or false, "message", "raised_ms"}
+ * </pre>
+ */
+final class GroupEvents {
+    private final EventBus bus;
+
+    GroupEvents(EventBus bus) {
+        this.bus = bus;
+    }
+
+    void rebalance(String groupId, Rebalance rebalance) {
+        bus.publish(GroupDiagnostics.REBALANCES, json(groupId, rebalance));
+    }
+
+    private static JsonObject json(String groupId, Rebalance rebalance) {
+        return new JsonObject()
+                .put("group", groupId)
+                .put("generation", rebalance.generationId())
+                .put("began_ms", rebalance.beganMs())
+                .put("took_ms", rebalance.tookMs())
+                .put("members", rebalance.memberCount())
+                .put("reasons", new JsonArray(rebalance.reasons()))
+                .put("trouble", rebalance.trouble().orElse(null));
+    }
+
+    void alerts(GroupAlerts.Changes changes) {
+        changes.raised().forEach(alert -> bus.publish(GroupDiagnostics.ALERTS, json(alert, true)));
+        changes.cleared().forEach(alert -> bus.publish(GroupDiagnostics.ALERTS, json(alert, false)));
+    }
+
+    private static JsonObject json(GroupAlert alert, boolean raised) {
+        return new JsonObject()
+                .put("alert", alert.kind().label())
+                .put("name", AlertNames.standard(alert.kind().label()))
+                .put("group", alert.groupId())
+                .put("raised", raised)
+                .put("message", alert.message())
+                .put("raised_ms", alert.raisedMs());
+    }
+}

@@ -1,0 +1,77 @@
+package io.millrace.coordinator.group.service;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.common.TopicId;
+import io.millrace.coordinator.group.common.TopicCatalog;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The topics of the latest image, for the coordinators of groups. Thread-safe because it publishes immutable maps through
+ * one volatile reference.
+ */
+public final class ImageTopicCatalog implements TopicCatalog, ImageListener {
+    private volatile Topics topics = new Topics(0, Map.of(), Map.of(), Map.of());
+
+    private record Topics(
+            long version,
+            Map<String, TopicRegistration> byName,
+            Map<TopicId, TopicRegistration> byId,
+            Map<Integer, BrokerRegistration> brokers) {}
+
+    @Override
+    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        Topics before = topics;
+        topics = new Topics(before.version() + 1, current.topicsByName(), current.topicsById(), current.brokers());
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public long version() {
+        return topics.version();
+    }
+
+    @Override
+    public Optional<Topic> byName(String name) {
+        return Optional.ofNullable(topics.byName().get(name)).map(ImageTopicCatalog::topic);
+    }
+
+    @Override
+    public Optional<Topic> byId(TopicId id) {
+        return Optional.ofNullable(topics.byId().get(id)).map(ImageTopicCatalog::topic);
+    }
+
+    @Override
+    public Collection<Topic> all() {
+        return topics.byId().values().stream().map(ImageTopicCatalog::topic).toList();
+    }
+
+    @Override
+    public Set<String> racksOf(TopicId id, int partition) {
+        Topics current = topics;
+        TopicRegistration topic = current.byId().get(id);
+        Set<String> racks = new HashSet<>();
+        if (topic != null && partition < topic.partitions().size()) {
+            for (int replica : topic.partitions().get(partition).replicas()) {
+                Optional.ofNullable(current.brokers().get(replica))
+                        .flatMap(BrokerRegistration::rack)
+                        .ifPresent(racks::add);
+            }
+        }
+        return racks;
+    }
+
+    private static Topic topic(TopicRegistration registration) {
+        return new Topic(
+                registration.id(),
+                registration.name(),
+                registration.partitions().size());
+    }
+}

@@ -1,0 +1,27 @@
+package io.millrace.coordinator.group.streams.task;
+
+import java.util.Map;
+
+/**
+ * A member as input to the task assignor. Immutable.
+ *
+ * @param processId identifies the members that share a disk and fail together
+ * @param tags client tags, such as the zone
+ * @param current its current tasks
+ * @param states the tasks with state on its process's disk, each with the sum of its changelog offsets or {@link
+ *     #CAUGHT_UP}
+ */
+public record TaskAssignee(
+        String memberId, String processId, Map<String, String> tags, Tasks current, Map<TaskId, Long> states) {
+    /** The offset of state that its process keeps up to date, or kept up to date until it stopped. */
+    public static final long CAUGHT_UP = Long.MAX_VALUE;
+
+    public TaskAssignee {
+        tags = Map.copyOf(tags);
+        states = Map.copyOf(states);
+    }
+
+    TaskAssignee with(Tasks tasks) {
+        return new TaskAssignee(memberId, processId, tags, tasks, states);
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Kafka Streams tasks and their assignment (KIP-1071), as a pure function of the members, the tasks and the current
+ * assignment. Stateless. May depend on common only.
+ */
+@NullMarked
+package io.millrace.coordinator.group.streams.task;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Kafka Streams tasks and their assignment (KIP-1071), as a pure function of the members, the tasks and the current
- * assignment. Stateless. May depend on common only.
- */
-@NullMarked
-package io.millrace.coordinator.group.task;
-
-import org.jspecify.annotations.NullMarked;

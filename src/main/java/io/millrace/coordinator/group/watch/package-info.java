@@ -1,8 +1,0 @@
-/**
- * Group monitoring: lag in records and in time, forecasts of data loss through retention, and alerts with hysteresis.
- * Pure; owned by the monitor. May depend on coordinator.group and common only.
- */
-@NullMarked
-package io.millrace.coordinator.group.watch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.millrace.coordinator.share;
-
-/**
- * A range of records that a consumer has acquired. Immutable.
- *
- * @param last the last offset, inclusive
- * @param deliveries the delivery count, including this delivery
- */
-public record AcquiredRun(long first, long last, int deliveries) {}

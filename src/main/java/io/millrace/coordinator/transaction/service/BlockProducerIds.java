@@ -1,0 +1,60 @@
+package io.millrace.coordinator.transaction.service;
+
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.vertx.core.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Allocates producer IDs from blocks that are durably reserved in the cluster metadata before their first use.
+ *
+ * <p>Thread-safe because an ID is taken with one atomic increment. Callers that find the block exhausted at the same
+ * time each claim a new block. This wastes IDs but never issues one twice, and the claims share a commit.
+ */
+public final class BlockProducerIds implements ProducerIdService {
+    private static final short FIRST_EPOCH = 0;
+
+    private final MetadataCommands metadata;
+    private final Controller controller;
+    private final LongSupplier leastId;
+    private volatile Block block = new Block(0, 0);
+
+    /**
+     * Creates the allocator.
+     *
+     * @param leastId IDs below this are no longer issued, even if already claimed
+     */
+    public BlockProducerIds(MetadataCommands metadata, Controller controller, LongSupplier leastId) {
+        this.leastId = leastId;
+        this.metadata = metadata;
+        this.controller = controller;
+    }
+
+    @Override
+    public Future<Outcome<ProducerIdentity>> next() {
+        Block current = block;
+        long id = current.next.getAndIncrement();
+        if (id < current.endExclusive && id >= leastId.getAsLong()) {
+            return Future.succeededFuture(Outcome.done(new ProducerIdentity(id, FIRST_EPOCH)));
+        }
+        return metadata.submit(controller::claimProducerIds)
+                .map(claimed -> claimed.map(first -> {
+                    block = new Block(first + 1, first + Controller.PRODUCER_ID_BLOCK);
+                    return new ProducerIdentity(first, FIRST_EPOCH);
+                }));
+    }
+
+    /** The remaining IDs of one block. Thread-safe because taking one is atomic. */
+    private static final class Block {
+        private final AtomicLong next;
+        private final long endExclusive;
+
+        Block(long first, long endExclusive) {
+            this.next = new AtomicLong(first);
+            this.endExclusive = endExclusive;
+        }
+    }
+}

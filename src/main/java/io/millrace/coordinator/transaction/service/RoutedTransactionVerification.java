@@ -1,0 +1,67 @@
+package io.millrace.coordinator.transaction.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.coordinator.runtime.ShardHash;
+import io.millrace.coordinator.transaction.AddPartitions;
+import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.coordinator.transaction.Transaction;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/** Routes verification requests to the transaction's coordinator. Thread-safe because it has no mutable state. */
+public final class RoutedTransactionVerification implements TransactionVerification {
+    private static final long TIMEOUT_MS = 5_000;
+
+    private final ClusterView cluster;
+    private final PeerCalls peers;
+
+    public RoutedTransactionVerification(ClusterView cluster, PeerCalls peers) {
+        this.cluster = cluster;
+        this.peers = peers;
+    }
+
+    /** Starts serving verification requests for the transactional IDs that this broker coordinates. */
+    public static Future<Void> serve(PeerCalls peers, TransactionService here) {
+        return peers.serve(
+                TransactionMessages.CHECK,
+                check -> here.add(new AddPartitions(
+                                check.transactionalId(),
+                                new ProducerIdentity(check.producerId(), check.producerEpoch()),
+                                check.partitions(),
+                                check.adds() ? Transaction.EPOCH_FOR_EACH : 0,
+                                !check.adds()))
+                        .map(Outcome::done));
+    }
+
+    @Override
+    public Future<List<Optional<OperationError>>> check(TransactionCheck check) {
+        Outcome<Integer> coordinator = coordinator(check.transactionalId());
+        Future<Outcome<List<Optional<OperationError>>>> answer = coordinator instanceof Outcome.Done<Integer> known
+                ? peers.call(known.value(), TransactionMessages.CHECK, check, TIMEOUT_MS)
+                : Future.succeededFuture(new Outcome.Refused<>(((Outcome.Refused<Integer>) coordinator).refusal()));
+        return answer.map(answers -> TransactionMessages.forEach(check.partitions(), answers));
+    }
+
+    private Outcome<Integer> coordinator(String transactionalId) {
+        Optional<TopicRegistration> topic = cluster.image().topic(InternalTopics.TRANSACTION_STATE);
+        int leader = topic.map(registration -> registration
+                        .partitions()
+                        .get(ShardHash.partitionOf(
+                                transactionalId, registration.partitions().size()))
+                        .leader())
+                .orElse(-1);
+        return cluster.image().brokers().containsKey(leader)
+                ? Outcome.done(leader)
+                : Outcome.refused(
+                        Reason.COORDINATOR_NOT_AVAILABLE,
+                        "The coordinator of transactional ID '" + transactionalId
+                                + "' is not available. Retry shortly.");
+    }
+}

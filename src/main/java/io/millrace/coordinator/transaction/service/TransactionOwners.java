@@ -1,0 +1,143 @@
+package io.millrace.coordinator.transaction.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.coordinator.runtime.ShardHash;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.json.JsonObject;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tracks the client that last initialized each transactional ID coordinated here, or began or ended a transaction with
+ * it. Not persisted: the coordinator broadcasts it, and a broker uses it if it becomes the next coordinator.
+ *
+ * <p>Owned by one event loop; any thread may call it. Bounded: the least recently used IDs are evicted first.
+ */
+public final class TransactionOwners {
+    static final String ADDRESS = "millrace.transaction-owners";
+    private static final int MOST_IDS = 10_000;
+    private static final int MAX_ID_CHARS = 1_000;
+    private static final int SHOWN_CLIENT_CHARS = 200;
+
+    private final ClusterView cluster;
+    private final int nodeId;
+    private final EventBus events;
+    private final Context context;
+    private final Map<String, Seen> seen;
+
+    /** A client, as identified by its requests. */
+    public record Owner(String clientId, String clientHost) {
+        public Owner {
+            clientId = clientId.substring(0, Math.min(clientId.length(), SHOWN_CLIENT_CHARS));
+        }
+    }
+
+    /** An owner and the coordinator epoch in which it was seen. */
+    private record Seen(Owner owner, int coordinatorEpoch) {
+        /** After more than one epoch change, an owner in between may have been missed. */
+        boolean countsIn(int term) {
+            return term == coordinatorEpoch || term == coordinatorEpoch + 1;
+        }
+    }
+
+    /** Creates the tracker for one broker. */
+    public TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId) {
+        this(vertx, cluster, nodeId, MOST_IDS);
+    }
+
+    TransactionOwners(Vertx vertx, ClusterView cluster, int nodeId, int most) {
+        this.cluster = cluster;
+        this.nodeId = nodeId;
+        this.events = vertx.eventBus();
+        this.context = vertx.getOrCreateContext();
+        this.seen = new LinkedHashMap<>(16, 0.75f, true) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, Seen> eldest) {
+                return size() > most;
+            }
+        };
+        events.<JsonObject>consumer(ADDRESS, message -> heard(message.body()));
+    }
+
+    /**
+     * Records the owner of an ID and notifies the other brokers of a change. Ignored unless this broker coordinates the
+     * ID.
+     */
+    public void saw(String transactionalId, Owner owner) {
+        if (transactionalId.length() > MAX_ID_CHARS) {
+            return; // Entries this long would break the memory bound.
+        }
+        termOf(transactionalId)
+                .ifPresent(term -> context.runOnContext(write -> {
+                    Seen now = new Seen(owner, term);
+                    if (!now.equals(seen.put(transactionalId, now))) {
+                        tell(transactionalId, now);
+                    }
+                }));
+    }
+
+    /** Fire and forget: if the message is lost, the owner is shown as unknown after the coordinator moves. */
+    private void tell(String transactionalId, Seen now) {
+        events.publish(
+                ADDRESS,
+                new JsonObject()
+                        .put("id", transactionalId)
+                        .put("node", nodeId)
+                        .put("client_id", now.owner().clientId())
+                        .put("client_host", now.owner().clientHost())
+                        .put("term", now.coordinatorEpoch()));
+    }
+
+    private void heard(JsonObject told) {
+        if (Integer.valueOf(nodeId).equals(told.getInteger("node"))) {
+            return; // This broker's own message arrives late and could overwrite a newer owner.
+        }
+        Owner owner = new Owner(told.getString("client_id"), told.getString("client_host"));
+        Seen theirs = new Seen(owner, told.getInteger("term"));
+        context.runOnContext(write -> seen.merge(
+                told.getString("id"),
+                theirs,
+                (known, heard) -> known.coordinatorEpoch() > heard.coordinatorEpoch() ? known : heard));
+    }
+
+    /** Returns the owners of the given IDs, omitting unknown ones. */
+    public Future<Map<String, Owner>> of(Collection<String> transactionalIds) {
+        Promise<Map<String, Owner>> found = Promise.promise();
+        context.runOnContext(read -> {
+            Map<String, Owner> owners = new HashMap<>();
+            for (String id : transactionalIds) {
+                Seen known = seen.get(id);
+                if (known != null && termOf(id).filter(known::countsIn).isPresent()) {
+                    owners.put(id, known.owner());
+                }
+            }
+            found.complete(owners);
+        });
+        return found.future();
+    }
+
+    /**
+     * Returns the epoch in which this broker coordinates an ID. An owner from another epoch may have been replaced
+     * elsewhere.
+     */
+    private Optional<Integer> termOf(String transactionalId) {
+        return cluster.image()
+                .topic(InternalTopics.TRANSACTION_STATE)
+                .map(topic -> topic.partitions()
+                        .get(ShardHash.partitionOf(
+                                transactionalId, topic.partitions().size())))
+                .filter(shard -> shard.leader() == nodeId)
+                .map(PartitionRegistration::leaderEpoch);
+    }
+}

@@ -1,0 +1,80 @@
+package io.millrace.feature.iceberg.coordinator;
+
+import io.millrace.feature.iceberg.table.SourceSchemas;
+import java.util.Collections;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The progress of materializing a topic as a table. Immutable.
+ *
+ * @param name the topic name
+ * @param rows the UUID of the main table
+ * @param rejected the UUID of the table of rejected records
+ * @param createdMs when the tables were created
+ * @param committedMs when the table's end offsets last advanced
+ * @param lostOffsets the number of records deleted from the topic before they reached the table
+ * @param lostMs when such a loss was last detected, or 0 if never
+ * @param isLatest whether the table has one row per key rather than one per record; fixed for the table's lifetime
+ * @param ends the table's end offset by partition; absent for partitions that it has not started
+ * @param schemas see {@link SourceSchemas}
+ */
+public record TableHead(
+        String name,
+        String rows,
+        String rejected,
+        long createdMs,
+        long committedMs,
+        long lostOffsets,
+        long lostMs,
+        boolean isLatest,
+        SortedMap<Integer, End> ends,
+        Set<String> schemas) {
+    public TableHead {
+        ends = Collections.unmodifiableSortedMap(new TreeMap<>(ends));
+        schemas = Set.copyOf(schemas);
+    }
+
+    /** Returns a copy with additional source schemas. */
+    TableHead using(Set<String> more) {
+        return new TableHead(
+                name,
+                rows,
+                rejected,
+                createdMs,
+                committedMs,
+                lostOffsets,
+                lostMs,
+                isLatest,
+                ends,
+                SourceSchemas.union(schemas, more));
+    }
+
+    /** Returns a copy with new end offsets. */
+    TableHead endingAt(SortedMap<Integer, End> nowEnds, long nowMs) {
+        return new TableHead(name, rows, rejected, createdMs, nowMs, lostOffsets, lostMs, isLatest, nowEnds, schemas);
+    }
+
+    /** Returns a copy whose end offsets skip lost records. */
+    TableHead losing(long offsets, SortedMap<Integer, End> nowEnds, long nowMs) {
+        return new TableHead(
+                name,
+                rows,
+                rejected,
+                createdMs,
+                committedMs,
+                lostOffsets + offsets,
+                offsets > 0 ? nowMs : lostMs,
+                isLatest,
+                nowEnds,
+                schemas);
+    }
+
+    /**
+     * The first offset that is not in the table.
+     *
+     * @param leaderEpoch the leader epoch of the preceding record, or -1 if unknown
+     */
+    public record End(long offset, int leaderEpoch) {}
+}

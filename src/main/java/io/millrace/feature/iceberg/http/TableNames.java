@@ -1,0 +1,178 @@
+package io.millrace.feature.iceberg.http;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.common.config.TableSettings;
+import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.ScatterGather;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Maps catalog names to the tables of topics. Tables of rejected records have their own namespace, where they cannot
+ * collide with a topic. They also appear alongside the topics unless a topic has that name. Thread-safe because it has
+ * no state of its own.
+ */
+final class TableNames {
+    /** The namespace of all table-enabled topics. */
+    static final String TOPICS = "topics";
+    /** The namespace of their rejected records, under the same names. */
+    static final String REJECTED = "rejected";
+
+    static final List<String> NAMESPACES = List.of(TOPICS, REJECTED);
+    /** Engines derive these from a table, as in {@code orders.snapshots}, after the catalog has answered that there is no such table. */
+    private static final Set<String> METADATA_TABLES = Set.of(
+            "entries",
+            "files",
+            "data_files",
+            "delete_files",
+            "history",
+            "metadata_log_entries",
+            "snapshots",
+            "refs",
+            "manifests",
+            "partitions",
+            "all_data_files",
+            "all_delete_files",
+            "all_files",
+            "all_manifests",
+            "all_entries",
+            "position_deletes",
+            "changes");
+
+    /** The separator of namespace levels. */
+    private static final char LEVEL = '\u001F';
+
+    private final ClusterView cluster;
+    private final ScatterGather nodes;
+    private final String list;
+
+    /** @param list the name of the request that lists each broker's tables, in the form of {@link #of(TopicTable)} */
+    TableNames(ClusterView cluster, ScatterGather nodes, String list) {
+        this.cluster = cluster;
+        this.nodes = nodes;
+        this.list = list;
+    }
+
+    /** A resolved table name. */
+    record Meant(String topic, boolean isRejected) {
+        String path() {
+            return "v1/namespaces/" + (isRejected ? REJECTED : TOPICS) + "/tables/" + topic;
+        }
+    }
+
+    static String namespace(ApiRequest request, ProblemCode otherwise) {
+        String name = request.pathParameter("namespace").replace(LEVEL, '.');
+        if (!NAMESPACES.contains(name)) {
+            throw new RequestRejectedException(
+                    otherwise,
+                    "Namespace '" + name + "' does not exist. Tables are in '" + TOPICS
+                            + "', and their rejected records are in '" + REJECTED + "'.");
+        }
+        return name;
+    }
+
+    /** Returns both tables of a topic. The table of rejected records is visible once it has rows. */
+    static Stream<JsonObject> of(TopicTable table) {
+        String topic = table.head().name();
+        JsonObject rows = new JsonObject().put("topic", topic).put("name", topic);
+        return table.rejected().snapshots().isEmpty()
+                ? Stream.of(rows)
+                : Stream.of(rows, new JsonObject().put("topic", topic).put("name", topic + TopicTable.REJECTED));
+    }
+
+    /** Resolves the table named in a request. */
+    Future<Meant> meant(ApiRequest request) {
+        Optional<Meant> dotted = dotted(request);
+        if (dotted.isPresent()) {
+            return Future.succeededFuture(dotted.get());
+        }
+        // Clients first look up orders.snapshots as a table in a namespace, and continue only on a table-not-found
+        // error.
+        boolean isRejected = namespace(request, ProblemCode.TABLE_NOT_FOUND).equals(REJECTED);
+        String name = request.pathParameter("table");
+        if (isRejected || !name.endsWith(TopicTable.REJECTED) || isWanted(name)) {
+            return Future.succeededFuture(new Meant(name, isRejected));
+        }
+        return all(request)
+                .map(answers -> own(answers.found()).contains(name)
+                        ? new Meant(name, false)
+                        : new Meant(name.substring(0, name.length() - TopicTable.REJECTED.length()), true));
+    }
+
+    /** Clients that split {@code topics.shop.orders} at every dot request the table {@code orders} in the namespace {@code topics.shop}. */
+    private Optional<Meant> dotted(ApiRequest request) {
+        String[] levels = request.pathParameter("namespace").replace(LEVEL, '.').split("\\.", 2);
+        if (levels.length < 2 || !NAMESPACES.contains(levels[0])) {
+            return Optional.empty();
+        }
+        String last = request.pathParameter("table");
+        String topic = levels[1] + "." + last;
+        boolean isMetadataTable = METADATA_TABLES.contains(last.toLowerCase(Locale.ROOT))
+                && isWanted(levels[1])
+                && request.rights().seeTopic(levels[1]);
+        return isMetadataTable || !request.rights().seeTopic(topic)
+                ? Optional.empty()
+                : Optional.of(new Meant(topic, levels[0].equals(REJECTED)));
+    }
+
+    /** Returns whether a topic is table-enabled. */
+    boolean isWanted(String topic) {
+        return cluster.image()
+                .topic(topic)
+                .filter(found -> TableSettings.isEnabled(found.overrides()))
+                .isPresent();
+    }
+
+    /** Returns the names in one namespace that are visible to the caller. */
+    Future<List<String>> in(ApiRequest request) {
+        boolean isRejected = namespace(request, ProblemCode.NAMESPACE_NOT_FOUND).equals(REJECTED);
+        return all(request).map(answers -> {
+            Set<String> own = own(answers.found());
+            return answers.found().stream()
+                    .filter(table -> request.rights().seeTopic(table.getString("topic")))
+                    .filter(table ->
+                            isRejected ? !isOwn(table) : isOwn(table) || !own.contains(table.getString("name")))
+                    .map(table -> table.getString(isRejected ? "topic" : "name"))
+                    .sorted()
+                    .toList();
+        });
+    }
+
+    /** The Iceberg protocol has no partial lists, and engines treat an unlisted table as dropped. */
+    private Future<ScatterGather.Answers> all(ApiRequest request) {
+        return nodes.ask(list, request)
+                .compose(answers -> cluster.image()
+                                .topic(InternalTopics.TABLES)
+                                .map(answers::cover)
+                                .orElse(true)
+                        ? Future.succeededFuture(answers)
+                        : Future.failedFuture(noCoordinator()));
+    }
+
+    static RequestRejectedException noCoordinator() {
+        return new RequestRejectedException(
+                ProblemCode.NO_COORDINATOR,
+                "A table coordinator is down or did not respond. See 'millrace cluster status'.");
+    }
+
+    private static Set<String> own(List<JsonObject> tables) {
+        return tables.stream()
+                .filter(TableNames::isOwn)
+                .map(table -> table.getString("name"))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isOwn(JsonObject table) {
+        return table.getString("name").equals(table.getString("topic"));
+    }
+}

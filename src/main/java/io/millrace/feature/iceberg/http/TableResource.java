@@ -1,0 +1,192 @@
+package io.millrace.feature.iceberg.http;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.config.TableSettings;
+import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.security.access.Operation;
+import io.millrace.feature.iceberg.runtime.TableLag;
+import io.millrace.feature.iceberg.runtime.Tables;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+
+/** The admin API for the tables of topics. Any broker accepts requests, and the table's coordinator does the work. */
+public final class TableResource {
+    private static final String LIST = "admin-tables";
+    private static final long TIMEOUT_MS = 10_000;
+    /** How long a request waits for records to be translated again. The work then continues in the background. */
+    private static final long PATIENCE_MS = 15_000;
+
+    private static final long RETRY_TIMEOUT_MS = 20_000;
+
+    private final Vertx vertx;
+    private final Tables tables;
+    private final ClusterView cluster;
+    private final ForwardedRequests forwarded;
+    private final ScatterGather nodes;
+    private final TableSchemaAccess schemas;
+
+    public TableResource(
+            Vertx vertx,
+            Tables tables,
+            ClusterView cluster,
+            ForwardedRequests forwarded,
+            ScatterGather nodes,
+            TableSchemaAccess schemas) {
+        this.schemas = schemas;
+        this.vertx = vertx;
+        this.tables = tables;
+        this.cluster = cluster;
+        this.forwarded = forwarded;
+        this.nodes = nodes;
+        nodes.register(
+                LIST,
+                request -> tables.all().map(all -> {
+                    JsonArray lines = new JsonArray();
+                    all.forEach(table -> lines.add(TableView.line(table, standing(table))));
+                    return ApiReply.json(lines);
+                }));
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        String table = "/admin/tables/{topic}";
+        routes.get("/admin/tables", RequiredPermissions.ASKED_BY_RESOURCE, this::list)
+                .get(table, RequiredPermissions.onTopic(Operation.DESCRIBE), of("table-view", TIMEOUT_MS, this::view))
+                .post(
+                        table + "/retry",
+                        RequiredPermissions.onTopic(Operation.ALTER),
+                        of("table-retry", RETRY_TIMEOUT_MS, this::retry))
+                .delete(
+                        table,
+                        RequiredPermissions.onTopic(Operation.DELETE),
+                        of("table-drop", TIMEOUT_MS, this::drop),
+                        "dry_run");
+    }
+
+    private TableLag standing(TopicTable table) {
+        TableLag known = tables.standing(table.topic(), table.head().name());
+        if (isStillWanted(table) || !known.trouble().isEmpty()) {
+            return known;
+        }
+        String why = cluster.image().topic(table.topic()).isPresent()
+                ? "table.enable is not true for its topic"
+                : "its topic was deleted";
+        return new TableLag(table.head().name(), 0, false, 0, 0, why);
+    }
+
+    private Future<ApiReply> list(ApiRequest request) {
+        return nodes.askLeaders(LIST, request, InternalTopics.TABLES).map(answers -> {
+            JsonArray lines = new JsonArray();
+            answers.found().stream()
+                    .filter(line -> request.rights().seeTopic(line.getString("name")))
+                    .sorted(Comparator.comparing(line -> line.getString("name")))
+                    .forEach(lines::add);
+            return ApiReply.json(new JsonObject().put("tables", lines).put("unanswered", answers.unanswered()));
+        });
+    }
+
+    /** An operation that runs on the table's coordinator. */
+    @FunctionalInterface
+    private interface Deed {
+        Future<ApiReply> with(TopicTable table, ApiRequest request);
+    }
+
+    private ApiHandler of(String name, long timeoutMs, Deed deed) {
+        ApiHandler handler = forwarded.byOwner(
+                name,
+                request -> Future.succeededFuture(
+                        tables.leader(request.pathParameter("topic")).orElse(forwarded.nodeId())),
+                timeoutMs,
+                request -> tables.find(request.pathParameter("topic"))
+                        .map(Problems::valueOf)
+                        .compose(found -> deed.with(found.orElseThrow(() -> missing(request)), request)));
+        return request -> tables.leader(request.pathParameter("topic")).isEmpty()
+                ? Future.failedFuture(
+                        cluster.image().topic(InternalTopics.TABLES).isPresent()
+                                ? TableNames.noCoordinator()
+                                : missing(request))
+                : handler.handle(request);
+    }
+
+    private RequestRejectedException missing(ApiRequest request) {
+        String name = request.pathParameter("topic");
+        return new RequestRejectedException(
+                ProblemCode.TABLE_NOT_FOUND,
+                cluster.image().topic(name).isPresent()
+                        ? "Topic " + name + " has no table. To enable it, run: millrace topic alter " + name
+                                + " -c table.enable=true"
+                        : "Table '" + name + "' does not exist.");
+    }
+
+    private Future<ApiReply> view(TopicTable table, ApiRequest request) {
+        boolean mayRead = request.rights().mayRead(table.head().name());
+        return schemas.allows(request.rights(), table)
+                .map(seesSchemas -> ApiReply.json(TableView.whole(
+                        table, standing(table), tables.load(table, false).metadataAddress(), seesSchemas, mayRead)));
+    }
+
+    private Future<ApiReply> retry(TopicTable table, ApiRequest request) {
+        TopicRegistration topic = cluster.image()
+                .topic(table.topic())
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic " + table.head().name() + " and its records have been deleted."));
+        long before = rejected(table);
+        Promise<ApiReply> answer = Promise.promise();
+        JsonObject reply = new JsonObject().put("rejected_before", before);
+        long timer = vertx.setTimer(
+                PATIENCE_MS,
+                late -> answer.tryComplete(ApiReply.json(reply.copy().put("state", "running"))));
+        tables.retry(topic, table)
+                .map(after -> ApiReply.json(reply.put("state", "done").put("rejected", rejected(after))))
+                .onComplete(done -> {
+                    vertx.cancelTimer(timer);
+                    if (done.succeeded()) {
+                        answer.tryComplete(done.result());
+                    } else {
+                        answer.tryFail(new RequestRejectedException(
+                                ProblemCode.ILLEGAL_STATE,
+                                String.valueOf(done.cause().getMessage())));
+                    }
+                });
+        return answer.future();
+    }
+
+    private static long rejected(TopicTable table) {
+        return table.rejected().currentFiles().stream()
+                .mapToLong(file -> file.file().rowCount())
+                .sum();
+    }
+
+    private Future<ApiReply> drop(TopicTable table, ApiRequest request) {
+        JsonObject dropped = TableView.line(table, standing(table))
+                .put("dry_run", request.querySwitch("dry_run"))
+                .put("begins_again", isStillWanted(table));
+        return request.querySwitch("dry_run")
+                ? Future.succeededFuture(ApiReply.json(dropped))
+                : tables.drop(table).map(Problems::valueOf).map(gone -> ApiReply.json(dropped));
+    }
+
+    /** Returns whether the topic is still table-enabled and will therefore get a new table. */
+    private boolean isStillWanted(TopicTable table) {
+        return cluster.image()
+                .topic(table.topic())
+                .filter(topic -> TableSettings.isEnabled(topic.overrides()))
+                .isPresent();
+    }
+}

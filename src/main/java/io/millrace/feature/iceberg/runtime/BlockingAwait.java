@@ -1,0 +1,37 @@
+package io.millrace.feature.iceberg.runtime;
+
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Awaits futures on threads that may block. Stateless. */
+final class BlockingAwait {
+    private static final long PATIENCE_S = 15;
+
+    private BlockingAwait() {}
+
+    /**
+     * Waits for the result, with a timeout.
+     *
+     * @param who the target of the request, for error messages
+     */
+    static <T> T await(Future<T> future, String who) throws IOException {
+        CountDownLatch answered = new CountDownLatch(1);
+        future.onComplete(result -> answered.countDown());
+        try {
+            if (!answered.await(PATIENCE_S, TimeUnit.SECONDS)) {
+                throw new IOException("Timed out after " + PATIENCE_S + " s waiting for " + who);
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the broker is shutting down");
+        }
+        if (future.failed()) {
+            throw new IOException(
+                    "The request to " + who + " failed: " + future.cause().getMessage(), future.cause());
+        }
+        return future.result();
+    }
+}

@@ -1,0 +1,10 @@
+package io.millrace.feature.iceberg.runtime;
+
+import java.nio.ByteBuffer;
+
+/**
+ * A byte range of a data file. Effectively immutable.
+ *
+ * @param sizeBytes the size of the whole file
+ */
+public record FilePart(long sizeBytes, ByteBuffer bytes) {}

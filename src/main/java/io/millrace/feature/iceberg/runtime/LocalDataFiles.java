@@ -1,0 +1,225 @@
+package io.millrace.feature.iceberg.runtime;
+
+import io.millrace.common.file.FileReplacement;
+import io.millrace.feature.iceberg.table.DataFileFactory;
+import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The data files on this broker, in one directory per table UUID. A file is written once. Its name consists of its
+ * replicas' node IDs and a random UUID. Thread-safe because it has no state of its own.
+ */
+public final class LocalDataFiles {
+    private static final String FOLDER = "millrace.tables";
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final Pattern NAME = Pattern.compile("(\\d{1,10}(?:\\.\\d{1,10}){0,9})-[0-9a-f-]{36}\\.parquet");
+
+    private final Path root;
+    private final int nodeId;
+    private final Supplier<UUID> random;
+    private final DataFileReplicator handover;
+
+    /** @param logDir the log directory that contains the tables directory */
+    public LocalDataFiles(Path logDir, int nodeId, Supplier<UUID> random, DataFileReplicator handover) {
+        this.root = logDir.resolve(FOLDER);
+        this.nodeId = nodeId;
+        this.random = random;
+        this.handover = handover;
+    }
+
+    /**
+     * Returns a file's replicas, starting with the broker that wrote it. Empty if the name is not that of a data file.
+     */
+    public static List<Integer> holders(String name) {
+        Matcher matcher = NAME.matcher(name);
+        return matcher.matches()
+                ? Arrays.stream(matcher.group(1).split("\\."))
+                        .map(Integer::valueOf)
+                        .toList()
+                : List.of();
+    }
+
+    /**
+     * Returns a factory for a table's new files. Once its stream is closed, a file is durable on this broker and on one
+     * other replica, if it has any.
+     *
+     * @param copies the other brokers that replicate the files
+     */
+    DataFileFactory ofTable(String table, List<Integer> copies) {
+        String holders = Stream.concat(Stream.of(nodeId), copies.stream())
+                .map(String::valueOf)
+                .collect(Collectors.joining("."));
+        Path folder = root.resolve(table);
+        return () -> {
+            make(folder);
+            String name = holders + "-" + random.get() + ".parquet";
+            return handover.of(table, new NewFile(name, new DurableFile(folder.resolve(name))));
+        };
+    }
+
+    private void make(Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            Files.createDirectories(folder);
+            FileReplacement.force(root);
+            FileReplacement.force(FileReplacement.directoryOf(root));
+        }
+    }
+
+    boolean has(String table, String name) throws NoSuchFileException {
+        return Files.exists(path(table, name));
+    }
+
+    /** Opens a temporary file for a replica fetched from another broker. {@link #kept} makes it visible. */
+    OutputStream copy(String table, String name) throws IOException {
+        make(root.resolve(table));
+        return new DurableFile(unfinished(table, name));
+    }
+
+    void kept(String table, String name) throws IOException {
+        FileReplacement.move(unfinished(table, name), path(table, name));
+    }
+
+    private Path unfinished(String table, String name) throws NoSuchFileException {
+        return Path.of(path(table, name) + ".part");
+    }
+
+    /** Fsyncs the file and its directory on close, because a commit that references the file relies on it. */
+    private static final class DurableFile extends BufferedOutputStream {
+        private final FileOutputStream file;
+        private final Path path;
+        private boolean closed;
+
+        DurableFile(Path path) throws IOException {
+            this(path, new NamedFile(path));
+        }
+
+        private DurableFile(Path path, FileOutputStream file) {
+            super(file, BUFFER_BYTES);
+            this.path = path;
+            this.file = file;
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            try {
+                flush();
+                file.getFD().sync();
+            } finally {
+                file.close();
+            }
+            FileReplacement.force(FileReplacement.directoryOf(path));
+        }
+    }
+
+    /**
+     * Deletes the file when a write fails, to free disk space, and adds the directory to the error, which the OS omits.
+     */
+    private static final class NamedFile extends FileOutputStream {
+        private final Path path;
+
+        NamedFile(Path path) throws IOException {
+            super(path.toFile());
+            this.path = path;
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            try {
+                super.write(bytes, offset, length);
+            } catch (IOException refused) {
+                Files.deleteIfExists(path);
+                throw new IOException("Cannot write to " + path.getParent() + ": " + refused.getMessage(), refused);
+            }
+        }
+    }
+
+    /**
+     * Reads up to {@code maxBytes} of a file.
+     *
+     * @throws NoSuchFileException if the file does not exist
+     */
+    FilePart read(String table, String name, long position, int maxBytes) throws IOException {
+        Path path = path(table, name);
+        if (!Files.exists(path)) {
+            throw new NoSuchFileException(path.toString());
+        }
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            long sizeBytes = file.length();
+            byte[] bytes = new byte[(int) Math.max(0, Math.min(maxBytes, sizeBytes - position))];
+            file.seek(Math.min(position, sizeBytes));
+            file.readFully(bytes);
+            return new FilePart(sizeBytes, ByteBuffer.wrap(bytes));
+        }
+    }
+
+    private Path path(String table, String name) throws NoSuchFileException {
+        if (holders(name).isEmpty()) {
+            throw new NoSuchFileException(name); // Also rejects characters that are invalid in a path.
+        }
+        Path path = root.resolve(table).resolve(name).normalize();
+        if (path.getNameCount() != root.getNameCount() + 2 || !path.startsWith(root)) {
+            throw new NoSuchFileException(name);
+        }
+        return path;
+    }
+
+    /** Returns the tables that have files on this broker. */
+    List<String> tables() throws IOException {
+        return names(root);
+    }
+
+    /**
+     * Deletes a table's unreferenced files that are older than {@code before}. The age limit protects files that are
+     * being written.
+     */
+    int sweep(String table, Set<String> named, Instant before) throws IOException {
+        Path folder = root.resolve(table);
+        int removed = 0;
+        for (String name : names(folder)) {
+            Path file = folder.resolve(name);
+            if (!named.contains(name)
+                    && Files.getLastModifiedTime(file).toInstant().isBefore(before)) {
+                Files.deleteIfExists(file);
+                removed++;
+            }
+        }
+        if (named.isEmpty() && names(folder).isEmpty()) {
+            Files.deleteIfExists(folder);
+        }
+        return removed;
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>();
+        try (Stream<Path> children = Files.list(folder)) {
+            children.forEach(child -> names.add(child.getFileName().toString()));
+        }
+        return names;
+    }
+}

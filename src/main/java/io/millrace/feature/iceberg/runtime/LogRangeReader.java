@@ -1,0 +1,206 @@
+package io.millrace.feature.iceberg.runtime;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Outcome;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.record.AbortedProducers;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
+import io.millrace.feature.iceberg.table.metadata.OffsetRange;
+import io.millrace.feature.iceberg.table.rows.RangeTranslation;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads offset ranges from the log into a translation, with one chunk in memory at a time. Stops early when there is
+ * enough for one commit. Confined to its context, except for the chunk that the pool is processing.
+ */
+final class LogRangeReader {
+    private static final Logger log = LoggerFactory.getLogger(LogRangeReader.class);
+
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final Context context;
+    private final BlockingPool pool;
+    private final TableLog records;
+    private final TopicRegistration topic;
+    private final Deque<PlannedRange> plan;
+    private final Sink sink;
+    private final BooleanSupplier isEnough;
+    private final List<OffsetRange> copied = new ArrayList<>();
+    private final Promise<List<OffsetRange>> done = Promise.promise();
+    private long nextOffset;
+    private int leaderEpoch = RecordBatch.NO_LEADER_EPOCH;
+
+    private long oldestTimestampMs = Long.MAX_VALUE;
+
+    /** Receives the reader's current record. */
+    @FunctionalInterface
+    interface Sink {
+        void add(int partition, RecordReader record) throws IOException, CorruptRecordException;
+
+        /** Called when a batch is corrupt from this offset on. */
+        default void addUnreadable(int partition, long offset, RecordBatch batch) throws IOException {}
+    }
+
+    static Sink into(RangeTranslation translation) {
+        return new Sink() {
+            @Override
+            public void add(int partition, RecordReader record) throws IOException, CorruptRecordException {
+                translation.add(
+                        partition,
+                        record.offset(),
+                        record.timestampMs(),
+                        record.key(),
+                        record.value(),
+                        record.headers());
+            }
+
+            @Override
+            public void addUnreadable(int partition, long offset, RecordBatch batch) throws IOException {
+                translation.addUnreadable(
+                        partition,
+                        offset,
+                        batch.maxTimestampMs(),
+                        "The record batch is corrupt: offsets " + offset + " to " + (batch.nextOffset() - 1)
+                                + " cannot be read.");
+            }
+        };
+    }
+
+    /** @param isEnough checked after each chunk */
+    LogRangeReader(
+            Context context,
+            BlockingPool pool,
+            TableLog records,
+            TopicRegistration topic,
+            Collection<PlannedRange> plan,
+            Sink sink,
+            BooleanSupplier isEnough) {
+        this.context = context;
+        this.pool = pool;
+        this.records = records;
+        this.topic = topic;
+        this.plan = new ArrayDeque<>(plan);
+        this.sink = sink;
+        this.isEnough = isEnough;
+    }
+
+    /** Returns the ranges that were read: either the whole plan or a prefix of it, whose last range may be partial. */
+    Future<List<OffsetRange>> run() {
+        next();
+        return done.future();
+    }
+
+    /** The lowest timestamp among the copied records, once the copy is complete. */
+    long oldestTimestampMs() {
+        return oldestTimestampMs;
+    }
+
+    private void next() {
+        PlannedRange range = plan.peek();
+        if (range == null) {
+            done.complete(copied);
+            return;
+        }
+        nextOffset = range.fromInclusive();
+        leaderEpoch = RecordBatch.NO_LEADER_EPOCH;
+        read(range);
+    }
+
+    private void read(PlannedRange range) {
+        Future.succeededFuture()
+                .compose(begun -> records.read(topic, range.partition(), nextOffset, PIECE_BYTES))
+                .compose(found -> found instanceof Outcome.Done<TableLog.Found> piece
+                        ? pool.run(() -> translate(range, piece.value()))
+                        : Future.failedFuture(new IOException(((Outcome.Refused<TableLog.Found>) found)
+                                .refusal()
+                                .message())))
+                .onComplete(end -> context.runOnContext(ignored -> {
+                    if (end.failed()) {
+                        done.fail(end.cause());
+                    } else {
+                        copied(range, end.result());
+                    }
+                }));
+    }
+
+    private record PieceEnd(long nextOffset, int leaderEpoch) {}
+
+    private void copied(PlannedRange range, PieceEnd end) {
+        // A read without progress means that compaction has removed the rest of the range.
+        nextOffset = end.nextOffset() == nextOffset ? range.toExclusive() : end.nextOffset();
+        leaderEpoch = Math.max(leaderEpoch, end.leaderEpoch());
+        boolean isWhole = nextOffset >= range.toExclusive();
+        if (!isWhole && !isEnough.getAsBoolean()) {
+            read(range);
+            return;
+        }
+        copied.add(new OffsetRange(
+                range.partition(), range.fromInclusive(), Math.min(nextOffset, range.toExclusive()), leaderEpoch));
+        plan.remove();
+        if (isWhole && !isEnough.getAsBoolean()) {
+            next();
+        } else {
+            done.complete(copied);
+        }
+    }
+
+    private PieceEnd translate(PlannedRange range, TableLog.Found found) throws IOException {
+        AbortedProducers aborted = new AbortedProducers(found.aborted());
+        RecordBatch batch = new RecordBatch();
+        int position = found.batches().position();
+        PieceEnd end = new PieceEnd(nextOffset, RecordBatch.NO_LEADER_EPOCH);
+        while (found.batches().limit() - position >= RecordBatch.HEADER_BYTES) {
+            batch.wrap(found.batches(), position);
+            if (position == found.batches().position()
+                    && batch.sizeBytes() > found.batches().remaining()) {
+                throw new IOException("Incomplete read of the batch at offset " + batch.baseOffset() + " of "
+                        + topic.name() + "-" + range.partition() + ".");
+            }
+            if (batch.sizeBytes() > found.batches().limit() - position || batch.baseOffset() >= range.toExclusive()) {
+                return end;
+            }
+            if (!aborted.hides(batch) && batch.nextOffset() > nextOffset) {
+                add(range, batch);
+            }
+            end = new PieceEnd(Math.max(nextOffset, batch.nextOffset()), batch.leaderEpoch());
+            position += batch.sizeBytes();
+        }
+        return end;
+    }
+
+    private void add(PlannedRange range, RecordBatch batch) throws IOException {
+        long unread = Math.max(nextOffset, batch.baseOffset());
+        try (RecordReader reader = RecordReader.open(batch)) {
+            while (reader.next() && reader.offset() < range.toExclusive()) {
+                if (reader.offset() >= nextOffset) {
+                    sink.add(range.partition(), reader);
+                    unread = reader.offset() + 1;
+                    oldestTimestampMs = Math.min(oldestTimestampMs, reader.timestampMs());
+                }
+            }
+        } catch (CorruptRecordException corrupt) {
+            log.error(
+                    "The batch at offset {} of {}-{} is corrupt and is not added to the table: {}",
+                    batch.baseOffset(),
+                    topic.name(),
+                    range.partition(),
+                    corrupt.getMessage());
+            if (unread < batch.nextOffset()) {
+                sink.addUnreadable(range.partition(), unread, batch);
+            }
+        }
+    }
+}

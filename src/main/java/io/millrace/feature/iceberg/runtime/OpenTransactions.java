@@ -1,0 +1,63 @@
+package io.millrace.feature.iceberg.runtime;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Map.Entry;
+import java.util.Optional;
+
+/**
+ * Tracks how long open transactions have blocked a table. A busy partition always has an open transaction, so only the
+ * age of its current first one counts. Confined to {@link TopicJob}.
+ */
+final class OpenTransactions {
+    private record Held(long offset, long sinceNanos) {}
+
+    private final Map<Integer, Held> held = new HashMap<>();
+    private long records;
+
+    void see(List<OpenRange> ranges, long nowNanos) {
+        Map<Integer, Held> now = new HashMap<>();
+        for (OpenRange range : ranges) {
+            if (range.records() > 0) {
+                Held before = held.get(range.partition());
+                now.put(
+                        range.partition(),
+                        before != null && before.offset() == range.fromInclusive()
+                                ? before
+                                : new Held(range.fromInclusive(), nowNanos));
+            }
+        }
+        held.clear();
+        held.putAll(now);
+        records = ranges.stream().mapToLong(OpenRange::records).sum();
+    }
+
+    /** Returns the number of offsets beyond the last stable offsets. */
+    long records() {
+        return records;
+    }
+
+    private Optional<Entry<Integer, Held>> oldest(long nowNanos) {
+        return held.entrySet().stream()
+                .max((one, other) -> Long.compare(
+                        nowNanos - one.getValue().sinceNanos(),
+                        nowNanos - other.getValue().sinceNanos()));
+    }
+
+    long ageMs(long nowNanos) {
+        return oldest(nowNanos)
+                .map(found -> (nowNanos - found.getValue().sinceNanos()) / 1_000_000)
+                .orElse(0L);
+    }
+
+    /** Describes the oldest open transaction and how to find its producer. */
+    String sentence(long nowNanos) {
+        return oldest(nowNanos)
+                .map(found -> "A transaction that started at offset "
+                        + found.getValue().offset() + " of partition " + found.getKey()
+                        + " is still open. Later records cannot be read until it completes. To find its producer, run:"
+                        + " millrace transaction list --state ongoing")
+                .orElse("");
+    }
+}

@@ -1,0 +1,154 @@
+package io.millrace.feature.iceberg.runtime;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.feature.iceberg.coordinator.TableCommand;
+import io.millrace.feature.iceberg.coordinator.TopicTable;
+import io.millrace.feature.iceberg.table.metadata.ManifestLengths;
+import io.millrace.feature.iceberg.table.metadata.MetadataFiles;
+import io.millrace.feature.iceberg.table.metadata.TableVersion;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The operations on the tables that this broker coordinates. Thread-safe because it has no state of its own. */
+public final class Tables {
+    /** The prefix of all file locations: a virtual bucket that this broker serves, and the path within it. */
+    private static final String ADDRESS = "s3://iceberg/files/";
+
+    private static final int LOADING_ROUNDS = 30;
+    private static final int LOADING_ROUND_MS = 100;
+
+    private final Vertx vertx;
+    private final TableShards shards;
+    private final TableUpdateScheduler work;
+    private final TableMaintenance upkeep;
+    private final ManifestLengths lengths = new ManifestLengths();
+
+    public Tables(Vertx vertx, TableShards shards, TableUpdateScheduler work, TableMaintenance upkeep) {
+        this.vertx = vertx;
+        this.shards = shards;
+        this.work = work;
+        this.upkeep = upkeep;
+    }
+
+    /** Returns the broker that coordinates the topic's table, if there is one. */
+    public Optional<Integer> leader(String topic) {
+        return shards.leader(topic);
+    }
+
+    /**
+     * Returns all tables that this broker coordinates. Waits briefly for a coordinator that is still loading, then
+     * fails.
+     */
+    public Future<List<TopicTable>> all() {
+        return all(LOADING_ROUNDS);
+    }
+
+    private Future<List<TopicTable>> all(int rounds) {
+        return shards.tables().compose(found -> {
+            if (shards.ledHereAreAmong(found.keySet())) {
+                return Future.succeededFuture(
+                        found.values().stream().flatMap(List::stream).toList());
+            }
+            return rounds > 0
+                    ? vertx.timer(LOADING_ROUND_MS, TimeUnit.MILLISECONDS).compose(later -> all(rounds - 1))
+                    : Future.failedFuture(new TableException("This broker is still loading its tables."));
+        });
+    }
+
+    /** Creates the table state topic if it does not exist. */
+    public Future<Void> prepare() {
+        return shards.ensure().mapEmpty();
+    }
+
+    /** Returns the topic's table, if it has one. Waits briefly for a coordinator that is still loading. */
+    public Future<Outcome<Optional<TopicTable>>> find(String topic) {
+        return find(topic, LOADING_ROUNDS);
+    }
+
+    private Future<Outcome<Optional<TopicTable>>> find(String topic, int rounds) {
+        return shards.submit(topic, new TableCommand.ListTables()).compose(answer -> {
+            boolean isLoading = answer instanceof Outcome.Refused<List<TopicTable>> refused
+                    && (refused.refusal().reason() == Reason.COORDINATOR_LOAD_IN_PROGRESS
+                            || refused.refusal().reason() == Reason.NOT_COORDINATOR);
+            return isLoading && rounds > 0
+                    ? vertx.timer(LOADING_ROUND_MS, TimeUnit.MILLISECONDS).compose(later -> find(topic, rounds - 1))
+                    : Future.succeededFuture(answer.map(tables -> tables.stream()
+                            .filter(table -> table.head().name().equals(topic))
+                            .findFirst()));
+        });
+    }
+
+    /** Returns the topic's table after committing all previously acknowledged records, unless that times out. */
+    public Future<Outcome<Optional<TopicTable>>> findFresh(TopicId id, String topic) {
+        return work.refresh(id).compose(refreshed -> find(topic));
+    }
+
+    /** Returns the load response for the main table or the table of rejected records. */
+    public LoadedTable load(TopicTable table, boolean isRejected) {
+        TableVersion version = isRejected ? table.rejected() : table.rows();
+        MetadataFiles files = metadata(table, version);
+        return new LoadedTable(
+                version.uuid(),
+                location(table, version),
+                files.currentAddress(version),
+                files.current(version).toString());
+    }
+
+    /** A table's UUID, location, metadata location and metadata JSON. */
+    public record LoadedTable(String uuid, String location, String metadataAddress, String metadata) {}
+
+    /**
+     * Returns a metadata file of a topic's main table or its table of rejected records, if the file exists.
+     *
+     * @param authorize fails if the caller may not read this version of the table
+     */
+    public Future<Outcome<Optional<ByteBuffer>>> metadata(
+            String topic, String uuid, String name, Function<TopicTable, Future<?>> authorize) {
+        return find(topic)
+                .compose(found -> found instanceof Outcome.Done<Optional<TopicTable>> done
+                                && done.value().isPresent()
+                        ? authorize.apply(done.value().get()).map(found)
+                        : Future.succeededFuture(found))
+                .compose(found -> vertx.executeBlocking(
+                        () -> found.map(table -> table.flatMap(tables -> Stream.of(tables.rows(), tables.rejected())
+                                .filter(version -> version.uuid().equals(uuid))
+                                .findFirst()
+                                .flatMap(version -> metadata(tables, version).read(version, name)))),
+                        false));
+    }
+
+    private MetadataFiles metadata(TopicTable table, TableVersion version) {
+        return new MetadataFiles(location(table, version), lengths);
+    }
+
+    /** Returns the location of a topic's main table or its table of rejected records. */
+    static String location(TopicTable table, TableVersion version) {
+        return ADDRESS + table.head().name() + "/" + version.uuid();
+    }
+
+    /** Drops a table. If tables are still enabled for the topic, a new one is created. */
+    public Future<Outcome<TopicTable>> drop(TopicTable table) {
+        return shards.submit(table.head().name(), new TableCommand.Drop(table.topic()))
+                .map(answer -> answer instanceof Outcome.Done<Outcome<TopicTable>> done
+                        ? done.value()
+                        : new Outcome.Refused<>(((Outcome.Refused<Outcome<TopicTable>>) answer).refusal()));
+    }
+
+    /** Translates the rejected records again. Fails with a user-facing message if that is not possible. */
+    public Future<TopicTable> retry(TopicRegistration topic, TopicTable table) {
+        return upkeep.retry(topic, table);
+    }
+
+    public TableLag standing(TopicId topic, String name) {
+        return work.standing(topic, name);
+    }
+}

@@ -1,0 +1,154 @@
+package io.millrace.feature.iceberg.runtime;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.config.TableSettings;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The scheduling state and lag of one topic's table. Confined to {@link TableUpdateScheduler}. */
+final class TopicJob {
+    private static final long FIRST_PAUSE_NANOS = 250_000_000L;
+    private static final int MOST_DOUBLINGS = 7;
+    /** Transactions normally complete within this time. */
+    private static final long MOST_OPEN_MS = 60_000;
+
+    private TopicRegistration topic;
+    private TableSettings settings;
+    /** The load requests waiting for the next update cycle. */
+    private List<Promise<Void>> waiting = new ArrayList<>();
+
+    private boolean isQueued;
+    /** Whether this cycle must commit regardless of the backlog's size and age. */
+    private boolean isWanted;
+
+    private boolean isBehind;
+    private long behindSinceNanos;
+    private boolean hasCommitted;
+    private long committedNanos;
+    private long nextLookNanos;
+    private int failures;
+    private long lagRecords;
+    private String trouble = "";
+    private final OpenTransactions open = new OpenTransactions();
+    private final SnapshotTime snapshotTime = new SnapshotTime();
+
+    TopicJob(TopicRegistration topic, TableSettings settings, long nowNanos) {
+        this.topic = topic;
+        this.settings = settings;
+        this.nextLookNanos = nowNanos;
+    }
+
+    void update(TopicRegistration nowTopic, TableSettings nowSettings) {
+        topic = nowTopic;
+        settings = nowSettings;
+    }
+
+    TopicRegistration topic() {
+        return topic;
+    }
+
+    TableSettings settings() {
+        return settings;
+    }
+
+    SnapshotTime snapshotTime() {
+        return snapshotTime;
+    }
+
+    void await(Promise<Void> loaded) {
+        // While the table keeps failing, loads that have timed out would pile up.
+        waiting.removeIf(earlier -> earlier.future().isComplete());
+        waiting.add(loaded);
+    }
+
+    boolean isAwaited() {
+        return !waiting.isEmpty();
+    }
+
+    /** Marks the job as queued. Returns false if it already was. */
+    boolean queue() {
+        boolean isNew = !isQueued;
+        isQueued = true;
+        return isNew;
+    }
+
+    /** Starts a cycle and returns its waiters. Later requests wait for the next cycle. */
+    List<Promise<Void>> begin() {
+        isQueued = false;
+        isWanted = !waiting.isEmpty();
+        List<Promise<Void>> taken = waiting;
+        waiting = new ArrayList<>();
+        return taken;
+    }
+
+    boolean isDue(long nowNanos) {
+        return nowNanos - nextLookNanos >= 0;
+    }
+
+    /** Records the offset ranges that open transactions block. */
+    void seesOpen(List<OpenRange> ranges, long nowNanos) {
+        open.see(ranges, nowNanos);
+    }
+
+    /** Records the lag and returns whether a commit is due. */
+    boolean sees(long lag, long enoughRecords, long nowNanos) {
+        lagRecords = lag;
+        if (lag == 0) {
+            isBehind = false;
+        } else if (!isBehind) {
+            isBehind = true;
+            behindSinceNanos = nowNanos;
+        }
+        return lag > 0 && (isWanted || lag >= enoughRecords || lagMs(nowNanos) >= settings.maxLagMs());
+    }
+
+    private long lagMs(long nowNanos) {
+        return isBehind ? (nowNanos - behindSinceNanos) / 1_000_000 : 0;
+    }
+
+    /** Records a successful cycle and schedules the next one. */
+    void succeed(long lookInNanos, long nowNanos) {
+        failures = 0;
+        trouble = "";
+        nextLookNanos = nowNanos + lookInNanos;
+    }
+
+    /** Records that the whole backlog was committed. */
+    void caughtUp(long nowNanos) {
+        isBehind = false;
+        lagRecords = 0;
+        hasCommitted = true;
+        committedNanos = nowNanos;
+    }
+
+    /** Returns whether the last commit is recent enough to serve a load without a refresh. */
+    boolean isYoung(long nowNanos) {
+        return hasCommitted && nowNanos - committedNanos < settings.minIntervalMs() * 1_000_000;
+    }
+
+    /** Records a failed cycle and backs off exponentially. Returns whether the reason is new. */
+    boolean fail(String why, long nowNanos) {
+        boolean isNews = !why.equals(trouble);
+        if (!isBehind) { // The lag is unknown, so assume that the table is behind.
+            isBehind = true;
+            behindSinceNanos = nowNanos;
+        }
+        trouble = why;
+        nextLookNanos = nowNanos + (FIRST_PAUSE_NANOS << Math.min(failures, MOST_DOUBLINGS));
+        failures++;
+        return isNews;
+    }
+
+    TableLag standing(long nowNanos) {
+        long openMs = open.ageMs(nowNanos);
+        boolean isHeld = trouble.isEmpty() && openMs >= Math.max(MOST_OPEN_MS, settings.maxLagMs());
+        return new TableLag(
+                topic.name(),
+                lagRecords + open.records(),
+                trouble.isEmpty(),
+                Math.max(lagMs(nowNanos), openMs),
+                settings.maxLagMs(),
+                isHeld ? open.sentence(nowNanos) : trouble);
+    }
+}

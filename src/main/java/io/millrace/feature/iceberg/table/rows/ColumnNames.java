@@ -1,0 +1,91 @@
+package io.millrace.feature.iceberg.table.rows;
+
+import io.millrace.feature.schemas.type.Shape;
+import io.millrace.feature.iceberg.table.Column;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Assigns names to sibling columns. Names are unique ignoring case, because most engines are case-insensitive.
+ * Single-use.
+ */
+final class ColumnNames {
+    /** Iceberg's metadata columns. */
+    private static final Set<String> RESERVED =
+            Set.of("_file", "_pos", "_deleted", "_spec_id", "_partition", "_row_id", "_last_updated_sequence_number");
+
+    /** The maximum name length. JSON property names can be arbitrarily long. */
+    private static final int MAX_CHARS = 200;
+
+    private final Set<String> taken = new HashSet<>(RESERVED);
+
+    ColumnNames(Collection<Column> columns) {
+        columns.forEach(column -> taken.add(lower(column.name())));
+    }
+
+    /** Reserves a name. */
+    void keepFree(String name) {
+        taken.add(lower(name));
+    }
+
+    private static String lower(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Returns an unused name for a field: its own name if possible, otherwise with a type suffix and, if needed, a
+     * number.
+     */
+    String take(String field, Shape shape) {
+        String plain = plain(field);
+        if (taken.add(lower(plain))) {
+            return plain;
+        }
+        String typed = plain + "_" + typeWord(shape);
+        String name = typed;
+        for (int number = 2; !taken.add(lower(name)); number++) {
+            name = typed + "_" + number;
+        }
+        return name;
+    }
+
+    /** Returns a column's name after its field was renamed: the new name if it is unused, otherwise the old one. */
+    String rename(String column, String field) {
+        String plain = plain(field);
+        if (!taken.add(lower(plain))) {
+            return column;
+        }
+        taken.remove(lower(column));
+        return plain;
+    }
+
+    /** Replaces dots, which Iceberg uses to join nested names, and characters that would break displayed output. */
+    private static String plain(String name) {
+        StringBuilder plain = new StringBuilder();
+        name.codePoints()
+                .limit(MAX_CHARS)
+                .map(each -> each == '.' || Character.isISOControl(each) || isHalf(each) ? '_' : each)
+                .forEach(plain::appendCodePoint);
+        return plain.isEmpty() ? "_" : plain.toString();
+    }
+
+    private static boolean isHalf(int codePoint) {
+        return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
+    }
+
+    private static String typeWord(Shape shape) {
+        if (shape instanceof Shape.Plain simple) {
+            return switch (simple) {
+                case TEXT -> "string";
+                case BYTES -> "binary";
+                case INSTANT, LOCAL_TIME -> "timestamp";
+                default -> lower(shape.toString());
+            };
+        }
+        return shape instanceof Shape.Decimal
+                ? "decimal"
+                : shape instanceof Shape.Fields ? "struct" : shape instanceof Shape.Elements ? "list" : "map";
+    }
+}

@@ -1,0 +1,91 @@
+package io.millrace.feature.iceberg.table.rows;
+
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.RowFormat;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.schemas.type.WireFormat;
+import io.millrace.feature.iceberg.table.Column;
+import io.millrace.feature.iceberg.table.ColumnType;
+import io.millrace.feature.iceberg.table.ColumnType.ListOf;
+import io.millrace.feature.iceberg.table.ColumnType.MapOf;
+import io.millrace.feature.iceberg.table.ColumnType.Plain;
+import io.millrace.feature.iceberg.table.ColumnType.Struct;
+import io.millrace.feature.iceberg.table.TableColumns;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Derives the schema of an empty table, so that queries can be written before the first record arrives. Uses the
+ * schemas registered for the topic, or string columns if there are none. Stateless.
+ */
+public final class InitialColumns {
+    private static final RowSchemas NONE = tag -> Outcome.refused(
+            Reason.INVALID_RECORD, "schema " + tag + " cannot be resolved because no records are read at this stage");
+
+    private InitialColumns() {}
+
+    /** Returns the expected schema, or the current one if the two are equivalent. */
+    public static TableColumns expected(TableColumns now, Optional<ParsedSchema> key, Optional<ParsedSchema> value) {
+        List<Column> wanted = grown(TableColumns.FIRST, key, value).columns();
+        return withoutIds(wanted).equals(withoutIds(now.columns()))
+                ? now
+                : grown(new TableColumns(TableColumns.FIRST.columns(), now.lastColumnId()), key, value);
+    }
+
+    /**
+     * Returns the schema that the first records start from. The string key and value columns are dropped, because they
+     * were a guess.
+     */
+    public static TableColumns known(TableColumns expected) {
+        return new TableColumns(
+                expected.columns().stream().filter(column -> !isGuess(column)).toList(), expected.lastColumnId());
+    }
+
+    /** Adds a key column to the schema of the first rows even if none of them has a key, because queries expect one. */
+    public static TableColumns withKey(TableColumns first) {
+        boolean hasKey =
+                first.columns().stream().anyMatch(column -> column.sources().contains("key"));
+        return hasKey ? first : grown(PayloadTranslator.keys(NONE), first, Optional.empty());
+    }
+
+    private static boolean isGuess(Column column) {
+        return column.type() == Plain.STRING
+                && (column.sources().equals(List.of("key")) || column.sources().equals(List.of("value")));
+    }
+
+    private static TableColumns grown(TableColumns first, Optional<ParsedSchema> key, Optional<ParsedSchema> value) {
+        return grown(PayloadTranslator.values(NONE), grown(PayloadTranslator.keys(NONE), first, key), value);
+    }
+
+    /** A schema that cannot be mapped to columns is ignored here and reported with the first record. */
+    private static TableColumns grown(PayloadTranslator side, TableColumns table, Optional<ParsedSchema> schema) {
+        try {
+            RowFormat format = schema.isEmpty()
+                    ? PlainRows.TEXT
+                    : schema.get().rows(WireFormat.whole(new SchemaTag.Id(0), ByteBuffer.allocate(0)));
+            return side.grow(table, format);
+        } catch (SchemaMismatchException unfit) {
+            return table;
+        }
+    }
+
+    private static List<Column> withoutIds(List<Column> columns) {
+        return columns.stream().map(InitialColumns::withoutId).toList();
+    }
+
+    private static Column withoutId(Column column) {
+        ColumnType type = column.type();
+        if (type instanceof Struct struct) {
+            type = new Struct(withoutIds(struct.columns()));
+        } else if (type instanceof ListOf list) {
+            type = new ListOf(withoutId(list.element()));
+        } else if (type instanceof MapOf map) {
+            type = new MapOf(withoutId(map.key()), withoutId(map.value()));
+        }
+        return new Column(0, column.name(), type, column.required(), column.sources());
+    }
+}

@@ -1,0 +1,42 @@
+package io.millrace.feature.iceberg.table.rows;
+
+import io.millrace.feature.schemas.type.Cell;
+import io.millrace.feature.schemas.type.FramedPayload;
+import io.millrace.feature.schemas.type.RowFormat;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.millrace.feature.schemas.type.Shape;
+import java.nio.ByteBuffer;
+
+/** The row formats of keys and values without a schema. */
+enum PlainRows implements RowFormat {
+    TEXT(Shape.Plain.TEXT),
+    BYTES(Shape.Plain.BYTES);
+
+    private static final SchemaTag NO_SCHEMA = new SchemaTag.Id(0);
+
+    private final Shape.Plain shape;
+
+    PlainRows(Shape.Plain shape) {
+        this.shape = shape;
+    }
+
+    static FramedPayload framed(ByteBuffer payload) {
+        return new FramedPayload(NO_SCHEMA, null, payload);
+    }
+
+    @Override
+    public Shape shape() {
+        return shape;
+    }
+
+    @Override
+    public void read(FramedPayload payload, Cell cell) {
+        cell.put(0, bytes(payload.payload()));
+    }
+
+    static byte[] bytes(ByteBuffer payload) {
+        byte[] bytes = new byte[payload.remaining()];
+        payload.get(payload.position(), bytes);
+        return bytes;
+    }
+}

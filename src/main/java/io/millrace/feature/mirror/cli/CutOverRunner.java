@@ -1,0 +1,94 @@
+package io.millrace.feature.mirror.cli;
+
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.common.Clock;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for mirror topics to catch up and promotes them. Confined to its command. */
+final class CutOverRunner {
+    private static final int NOT_NOW = 409;
+    private static final long LOOK_MS = 500;
+
+    private final Console console;
+    private final Clock clock;
+    private final LinkClient linkClient;
+
+    CutOverRunner(Console console, Clock clock, LinkClient linkClient) {
+        this.console = console;
+        this.clock = clock;
+        this.linkClient = linkClient;
+    }
+
+    /** @param groups null if the source no longer responds */
+    private void tellOf(@Nullable Integer groups) {
+        if (groups != null) {
+            console.note(
+                    groups == 0
+                            ? "Warning: no groups are visible at the source, so consumers will start according to"
+                                    + " auto.offset.reset. " + SourcePlan.UNSEEN_GROUPS
+                            : "Checked the committed offsets of " + DisplayFormat.count(groups, "group")
+                                    + " in the promoted topics.");
+        }
+    }
+
+    /** Returns the topics that can be written here now. It verifies before the promotion, and checks the source again after it. */
+    List<String> finish(String link, List<String> topics, CutOverOptions options, Set<Check> skipped)
+            throws InterruptedException {
+        JsonObject request = Verification.scope(topics, skipped);
+        options.quietPeriod().ifPresent(period -> request.put("quiet_ms", period.toMillis()));
+        JsonObject done = promote(link, request, options.timeout());
+        List<String> promoted =
+                done.getJsonArray("promoted").stream().map(String::valueOf).toList();
+        if (!promoted.isEmpty()) {
+            Verification before = Verification.parse(done.getJsonObject("verification"), skipped);
+            before.lines().forEach(console::note);
+            console.note(before.summary());
+            if (!skipped.contains(Check.OFFSETS)) {
+                tellOf(done.getInteger("groups"));
+            }
+        }
+        if (!done.getBoolean("verified")) {
+            console.note("The source received records during the cut-over, or did not respond. Checking it again.");
+        }
+        Verification after = Verification.leftBehind(linkClient, clock, link, topics);
+        if (after.blocks()) {
+            after.require(
+                    console,
+                    "The topics are writable, but the source may have records that were not mirrored. Run"
+                            + " 'millrace mirror verify " + link + "' to check again.");
+        }
+        after.lines().forEach(console::note);
+        return promoted;
+    }
+
+    private JsonObject promote(String link, JsonObject request, Duration timeout) throws InterruptedException {
+        long giveUpMs = clock.monotonicMs() + timeout.toMillis();
+        String said = "";
+        while (true) {
+            BrokerHttpClient.Answer answer = linkClient.promote(link, request);
+            if (answer.status() != NOT_NOW) {
+                return linkClient.expect(answer);
+            }
+            String why = ((JsonObject) answer.json()).getString("detail");
+            if (!why.equals(said)) {
+                why.lines().forEach(console::note);
+                said = why;
+            }
+            if (clock.monotonicMs() > giveUpMs) {
+                throw CommandFailure.failed("The cut-over timed out after " + CompactDurations.of(timeout.toSeconds())
+                        + ". Nothing was changed. Fix the cause and try again, or accept a difference with"
+                        + " --skip-checks. To make the topics writable without the missing records, use 'millrace"
+                        + " mirror failover'.");
+            }
+            Thread.sleep(LOOK_MS);
+        }
+    }
+}

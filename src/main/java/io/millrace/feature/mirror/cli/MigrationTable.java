@@ -1,0 +1,156 @@
+package io.millrace.feature.mirror.cli;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.Table;
+import io.millrace.common.Clock;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Shows the progress of a migration until it has caught up. Confined to its command. */
+final class MigrationTable {
+    private static final long LOOK_MS = 1_000;
+    private static final long CAUGHT_UP_MS = 2_000;
+    private static final int ROWS = 15;
+    /** The number of recent polls used for the rate; older ones say little about the current rate. */
+    private static final int LOOKS = 10;
+
+    private final Console console;
+    private final Clock clock;
+    private final LinkClient linkClient;
+    private final String link;
+    private final Deque<Look> looks = new ArrayDeque<>();
+    private List<String> shown = List.of();
+
+    private record Look(long atMs, long records, long bytes) {}
+
+    MigrationTable(Console console, Clock clock, LinkClient linkClient, String link) {
+        this.console = console;
+        this.clock = clock;
+        this.linkClient = linkClient;
+        this.link = link;
+    }
+
+    /** Shows the progress until the mirror has caught up, then verifies it. Returns the status of the link, or ends the command. */
+    JsonObject awaitVerified(Set<Check> skipped) throws InterruptedException {
+        long deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
+        while (true) {
+            JsonObject now = linkClient.again(link);
+            List<JsonObject> topics = LinkClient.objects(now.getJsonArray("topics"));
+            if (now.getLong("following") > 0 || topics.isEmpty()) {
+                print(now, topics);
+            }
+            if (now.getBoolean("paused", false)) {
+                throw CommandFailure.failed("The link is paused. Resume it with: millrace mirror resume " + link);
+            }
+            boolean expired = clock.monotonicMs() >= deadlineMs;
+            if (!topics.stream().allMatch(MigrationTable::isSettled)) {
+                deadlineMs = clock.monotonicMs() + Verification.SETTLE.toMillis();
+            } else if (!topics.isEmpty() || expired) {
+                Verification result = Verification.run(linkClient, clock, link, List.of(), skipped, Duration.ZERO);
+                if (!result.blocks() || expired) {
+                    result.require(
+                            console,
+                            "The link is still running. Fix the causes, then run 'millrace mirror verify " + link
+                                    + "'.");
+                    if (topics.isEmpty()) {
+                        throw CommandFailure.failed(
+                                "No topics are mirrored. The source has no topics that match the link's filter and that its"
+                                        + " user is authorized to describe.");
+                    }
+                    return now;
+                }
+            }
+            Thread.sleep(LOOK_MS);
+        }
+    }
+
+    private void print(JsonObject now, List<JsonObject> topics) {
+        boolean terminal = Console.isTerminal();
+        looks.addLast(new Look(clock.monotonicMs(), sum(topics, "end"), sum(topics, "bytes")));
+        if (looks.size() > LOOKS) {
+            looks.removeFirst();
+        }
+        List<String> lines = new ArrayList<>(terminal ? rows(topics) : List.of());
+        lines.add(total(now));
+        lines.addAll(MirrorDescribeCommand.troubles(now));
+        if (terminal && !shown.isEmpty()) {
+            console.takeBack(shown.size());
+        }
+        if (terminal || !lines.equals(shown)) {
+            lines.forEach(console::note);
+        }
+        shown = lines;
+    }
+
+    /** Returns whether each partition has caught up or has an error, so that waiting is pointless. */
+    private static boolean isSettled(JsonObject topic) {
+        List<JsonObject> partitions = LinkClient.objects(topic.getJsonArray("partitions"));
+        Predicate<JsonObject> failed = partition -> partition.getString("trouble") != null;
+        Predicate<JsonObject> caughtUp = partition ->
+                !partition.getBoolean("first_copy", false) && partition.getLong("ms_behind") < CAUGHT_UP_MS;
+        return (topic.getBoolean("lag_known", true) || partitions.stream().anyMatch(failed))
+                && partitions.stream().allMatch(caughtUp.or(failed));
+    }
+
+    private static List<String> rows(List<JsonObject> topics) {
+        Table table = new Table("topic", "mirrored records", "lag", "progress");
+        topics.stream()
+                .sorted(Comparator.comparingLong((JsonObject topic) -> topic.getLong("records_behind"))
+                        .reversed())
+                .limit(ROWS)
+                .forEach(topic -> table.row(
+                        topic.getString("topic"),
+                        topic.getLong("end"),
+                        MirrorDescribeCommand.recordsBehind(topic),
+                        topic.getBoolean("lag_known", true)
+                                ? percent(topic.getLong("end"), topic.getLong("records_behind")) + " %"
+                                : "unknown"));
+        return table.lines();
+    }
+
+    private String total(JsonObject now) {
+        if (LinkClient.objects(now.getJsonArray("topics")).stream()
+                .allMatch(topic -> topic.getLong("source_end") == 0)) {
+            return "Waiting for end offsets from the source.";
+        }
+        long missing = now.getLong("records_behind");
+        Look first = looks.getFirst();
+        Look last = looks.getLast();
+        if (!now.getBoolean("lag_known", true)) {
+            return DisplayFormat.count(last.records(), "record") + " mirrored, lag: "
+                    + MirrorDescribeCommand.recordsBehind(now);
+        }
+        double seconds = Math.max(1, last.atMs() - first.atMs()) / 1e3;
+        double rate = (last.records() - first.records()) / seconds;
+        String left = missing == 0
+                ? ""
+                : rate < 1 ? ", no progress" : ", " + CompactDurations.of(Math.round(missing / rate)) + " remaining";
+        return String.format(
+                Locale.ROOT,
+                "%d %% of %s, %,.0f records/s, %s/s%s",
+                percent(last.records(), missing),
+                DisplayFormat.count(last.records() + missing, "record"),
+                rate,
+                DisplayFormat.bytes((last.bytes() - first.bytes()) / seconds),
+                left);
+    }
+
+    private static long percent(long here, long missing) {
+        return here + missing == 0 ? 100 : here * 100 / (here + missing);
+    }
+
+    private static long sum(List<JsonObject> topics, String field) {
+        return topics.stream().mapToLong(topic -> topic.getLong(field, 0L)).sum();
+    }
+}

@@ -1,0 +1,62 @@
+package io.millrace.feature.mirror.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Creates a link and starts mirroring topics from another cluster. */
+@Command(
+        name = "create",
+        description = {
+            "Create a link that mirrors topics from another cluster. Prompts for confirmation.",
+            "  millrace mirror create west --from kafka.west.example:9092 --topics 'orders*'",
+            "Mirror topics have the same offsets as their source, and are read-only until they are promoted."
+        })
+final class MirrorCreateCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(paramLabel = "link", description = "Name for the new link.")
+    private String name = "";
+
+    @Mixin
+    private SourceOptions source = new SourceOptions();
+
+    @Option(names = "--dry-run", description = "Show the plan without applying it.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt.")
+    private boolean yes;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    MirrorCreateCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        LinkClient linkClient = new LinkClient(options.node());
+        JsonObject link = source.link(name);
+        List<String> plan = SourcePlan.of(linkClient.plan(link)).lines(link);
+        if (dryRun) {
+            plan.forEach(console::note);
+            return ExitCode.OK;
+        }
+        Confirmation.require(console, plan, yes);
+        linkClient.create(link);
+        console.note("Created link " + name + ". Run 'millrace mirror describe " + name + "' to see its progress.");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,57 @@
+package io.millrace.feature.mirror.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExitCode;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Deletes a link. */
+@Command(
+        name = "delete",
+        description = "Delete a link whose mirror topics are all promoted or deleted. Prompts for confirmation.")
+final class MirrorDeleteCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(paramLabel = "link", description = "Link name.")
+    private String name = "";
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt.")
+    private boolean yes;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    MirrorDeleteCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        LinkClient linkClient = new LinkClient(options.node());
+        JsonObject link = linkClient.one(linkClient.name(Optional.of(name)));
+        if (link.getLong("following")
+                == 0) { // Otherwise the broker rejects the deletion, so there is nothing to confirm.
+            List<String> plan = new ArrayList<>(MirrorDescribeCommand.troubles(link, "left_behind"));
+            plan.add("The address and credentials of " + link.getString("source") + " will be deleted. "
+                    + DisplayFormat.count(link.getLong("own"), "promoted topic") + " will be kept.");
+            plan.add("The source will no longer be checked for records that were written after the cut-over.");
+            Confirmation.require(console, plan, yes);
+        }
+        linkClient.delete(name);
+        console.note("Deleted link " + name + ". Its topics were kept.");
+        return ExitCode.OK;
+    }
+}

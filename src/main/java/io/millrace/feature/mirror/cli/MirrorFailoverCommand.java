@@ -1,0 +1,152 @@
+package io.millrace.feature.mirror.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.Clock;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.compare.Difference.Severity;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Promotes mirror topics immediately, in their current state. */
+@Command(
+        name = "failover",
+        description = {
+            "Make mirror topics writable with the records they have now. Use this when the source cluster is lost.",
+            "Shows the expected data loss and prompts for confirmation. After the failover, reports the records"
+                    + " that were not mirrored, if the source is reachable.",
+            "Exits with code 0 if the topics are writable, even if data was lost. 'mirror verify' exits"
+                    + " with code 1 in that case."
+        })
+final class MirrorFailoverCommand implements Callable<Integer> {
+    private final Console console;
+    private final Clock clock;
+
+    @Mixin
+    private MirrorTopicOptions copies = new MirrorTopicOptions();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt.")
+    private boolean yes;
+
+    @Mixin
+    private CheckOptions checks = new CheckOptions();
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    MirrorFailoverCommand(Console console, Clock clock) {
+        this.console = console;
+        this.clock = clock;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        List<String> topics = copies.topics();
+        Set<Check> skipped = checks.skipped();
+        LinkClient linkClient = new LinkClient(options.node());
+        String link = linkClient.name(copies.link());
+        Confirmation.require(console, plan(linkClient.one(link), topics), yes);
+        JsonObject done = linkClient.expect(
+                linkClient.promote(link, Verification.scope(topics, skipped).put("now", true)));
+        List<String> promoted =
+                done.getJsonArray("promoted").stream().map(String::valueOf).toList();
+        if (promoted.isEmpty()) {
+            throw CommandFailure.failed(
+                    "No topic was changed, because the topics were promoted or deleted in the meantime.");
+        }
+        console.note("Now writable: " + DisplayFormat.names(promoted) + ".");
+        JsonObject report = done.getJsonObject("verification");
+        if (report == null) {
+            reportUnknown(link, "this broker's version does not verify a failover");
+        } else {
+            Verification before = Verification.parse(report, skipped);
+            print("Before the failover:", before);
+            if (done.getBoolean("source_reachable")) {
+                reportLeftBehind(linkClient, link, promoted, before);
+            } else {
+                reportUnknown(link, "the source is unreachable");
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** The failover has taken effect, so no error here fails the command. */
+    private void reportLeftBehind(LinkClient linkClient, String link, List<String> promoted, Verification before)
+            throws InterruptedException {
+        Verification after;
+        try {
+            after = Verification.leftBehind(linkClient, clock, link, promoted);
+        } catch (CommandFailure failed) {
+            console.note(String.valueOf(failed.getMessage()));
+            reportUnknown(link, "the verification request failed");
+            return;
+        }
+        print("After the failover:", after);
+        if (before.has(Severity.UNKNOWN) || after.has(Severity.UNKNOWN)) {
+            reportUnknown(link, "not everything could be compared");
+        } else if (before.blocks() || after.blocks()) {
+            console.note(
+                    "The clusters differ as listed above, and these topics are no longer mirrored. Copy any data that you need from the source.");
+        } else if (!after.differences().isEmpty()) {
+            reportUnknown(link, "the source can still commit open transactions");
+        } else {
+            console.note(before.summary()
+                    + " No records were left behind so far. Stop any producers that still write to the source.");
+        }
+    }
+
+    private void print(String heading, Verification result) {
+        if (!result.differences().isEmpty()) {
+            console.note(heading);
+            result.lines().forEach(console::note);
+        }
+    }
+
+    private void reportUnknown(String link, String reason) {
+        console.note("The data loss is unknown, because " + reason
+                + ". When the source is available, run 'millrace mirror verify " + link
+                + "' to list the records that were left behind.");
+    }
+
+    private static List<String> plan(JsonObject link, List<String> names) {
+        List<String> plan = new ArrayList<>();
+        NamePatterns wanted = new NamePatterns(names);
+        for (JsonObject topic : LinkClient.objects(link.getJsonArray("topics"))) {
+            if (topic.getString("state").equals("follows") && wanted.take(topic.getString("topic"))) {
+                plan.add("  " + topic.getString("topic") + " would lose " + MirrorDescribeCommand.loss(link, topic));
+            }
+        }
+        if (plan.isEmpty()) {
+            throw CommandFailure.failed(
+                    "None of these topics is a mirror topic of the link. Run 'millrace mirror describe' to list"
+                            + " its topics.");
+        }
+        plan.add(
+                0,
+                DisplayFormat.count(plan.size(), "topic")
+                        + " will become writable, without any records that exist only at " + link.getString("source")
+                        + ":");
+        plan.addAll(MirrorDescribeCommand.troubles(link, "offsets"));
+        plan.addAll(MirrorDescribeCommand.troubles(link, "sync"));
+        if (link.getBoolean("paused", false)) {
+            plan.add("The link is paused, so offsets that were committed since the pause are not mirrored.");
+        }
+        plan.add("Groups will resume from offsets that were committed up to five seconds before mirroring"
+                + " stopped, and reprocess the records after them. Kafka Streams applications would count those"
+                + " records twice, so reset them with 'millrace group reset-offsets'.");
+        return plan;
+    }
+}

@@ -1,0 +1,81 @@
+package io.millrace.feature.mirror.cli;
+
+import io.millrace.cli.client.NodeOptions;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.millrace.common.Clock;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Turns this cluster's topics into mirrors of the cluster that took over. */
+@Command(
+        name = "reverse",
+        description = {
+            "After a failover, convert this cluster's topics to mirrors of the cluster that took over."
+                    + " Prompts for confirmation.",
+            "  millrace mirror reverse west --from kafka.west.example:9092",
+            "Records that were never mirrored to the new source are truncated from the logs, and saved in"
+                    + " files next to them.",
+            "Later, run 'mirror promote --all' to fail back without data loss."
+        })
+final class MirrorReverseCommand implements Callable<Integer> {
+    private final Console console;
+    private final Clock clock;
+
+    @Parameters(paramLabel = "link", description = "Name for the new link.")
+    private String name = "";
+
+    @Mixin
+    private SourceOptions source = new SourceOptions();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt.")
+    private boolean yes;
+
+    @Mixin
+    private NodeOptions options = new NodeOptions();
+
+    @Mixin
+    private CheckOptions checks = new CheckOptions();
+
+    MirrorReverseCommand(Console console, Clock clock) {
+        this.console = console;
+        this.clock = clock;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        LinkClient linkClient = new LinkClient(options.node());
+        JsonObject link = source.link(name).put("existing", true);
+        SourcePlan found = SourcePlan.of(linkClient.plan(link));
+        List<String> plan = new ArrayList<>();
+        plan.add("Topics on this cluster will become read-only mirror topics.");
+        plan.addAll(found.lines(link));
+        if (found.isEmpty()) {
+            plan.forEach(console::note);
+            throw CommandFailure.failed("No topic can be mirrored from the new source. Nothing was changed.");
+        }
+        plan.add(found.cut());
+        plan.add("Topic configs, group configs and committed offsets will be replaced with those of the new"
+                + " source.");
+        Set<Check> skipped = checks.skipped();
+        Confirmation.require(console, plan, yes);
+        linkClient.create(link);
+        new MigrationTable(console, clock, linkClient, name).awaitVerified(skipped);
+        console.note(
+                "The topics now mirror the new source. Run 'millrace mirror describe " + name + "' to see their lag.");
+        return ExitCode.OK;
+    }
+}

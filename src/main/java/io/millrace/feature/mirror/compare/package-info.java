@@ -1,0 +1,5 @@
+/** Values and rules for comparing two clusters, shared by the brokers and the command line. May use common. */
+@NullMarked
+package io.millrace.feature.mirror.compare;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,212 @@
+package io.millrace.feature.mirror.runtime;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.MirrorConfigSync;
+import io.millrace.metadata.controller.MirrorDecisions;
+import io.millrace.metadata.controller.SourceTopic;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
+import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
+import io.millrace.security.quota.QuotaChange;
+import io.millrace.security.access.AclEntry;
+import io.millrace.coordinator.group.service.LogViews;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Previews what a link would mirror, without changing anything. Stateless and thread-safe. */
+public final class LinkPlans {
+    private final OpenLinks open;
+    private final ClusterView cluster;
+    private final MetadataCommands metadata;
+    private final MirrorDecisions decisions;
+    private final RandomGenerator random;
+    private final LogViews logs;
+
+    LinkPlans(
+            OpenLinks open,
+            ClusterView cluster,
+            MetadataCommands metadata,
+            MirrorDecisions decisions,
+            RandomGenerator random,
+            LogViews logs) {
+        this.open = open;
+        this.cluster = cluster;
+        this.metadata = metadata;
+        this.decisions = decisions;
+        this.random = random;
+        this.logs = logs;
+    }
+
+    /**
+     * What a link would mirror.
+     *
+     * @param topics the outcome for each topic: successful if it would be mirrored
+     * @param sizes bytes by topic, if the source reports them
+     * @param cut by topic, the records that only this cluster has, which are truncated when mirroring starts
+     * @param users the users that must be recreated here, because Kafka does not expose their credentials
+     * @param configuredGroups the groups whose configs are mirrored
+     * @param droppedConfigs a message for each topic or group config that is not mirrored
+     */
+    public record Plan(
+            List<FoundTopic> found,
+            List<Outcome<String>> topics,
+            Map<String, Long> sizes,
+            Map<String, Long> cut,
+            List<FoundGroup> groups,
+            List<String> users,
+            List<String> configuredGroups,
+            List<String> droppedConfigs) {}
+
+    /** Returns what a link would mirror. Changes nothing. */
+    public Future<Plan> plan(MirrorLink wanted, boolean existing) {
+        MirrorSource source = open.tentative(wanted);
+        return source.topics(wanted.topics()::takes)
+                .compose(found -> decide(wanted, found, existing).compose(outcomes -> {
+                    Future<Map<String, Long>> sizes = source.sizes(
+                                    found.stream().map(FoundTopic::name).toList())
+                            .otherwise(Map.of()); // Requires a permission that the rest of the plan does not.
+                    Future<Map<String, Long>> cut = existing
+                            ? DivergentRecords.count(cluster.image(), coming(outcomes), logs, source)
+                            : Future.succeededFuture(Map.of());
+                    Future<List<FoundGroup>> groups = source.groups();
+                    Future<List<String>> users = source.users();
+                    Future<PerGroup<Map<String, String>>> configs = source.groupConfigs(wanted.groups()::takes);
+                    return Future.all(sizes, cut, groups, users, configs)
+                            .map(all -> new Plan(
+                                    found,
+                                    outcomes,
+                                    sizes.result(),
+                                    cut.result(),
+                                    groups.result().stream()
+                                            .filter(group -> wanted.groups().takes(group.id()))
+                                            .toList(),
+                                    users.result(),
+                                    configs.result().found().entrySet().stream()
+                                            .filter(group -> !group.getValue().isEmpty())
+                                            .map(Map.Entry::getKey)
+                                            .sorted()
+                                            .toList(),
+                                    droppedConfigs(found, configs.result())));
+                }))
+                .onComplete(done -> source.close());
+    }
+
+    private List<String> droppedConfigs(List<FoundTopic> topics, PerGroup<Map<String, String>> groups) {
+        ClusterImage image = cluster.image();
+        MirrorConfigSync settings = decisions.settings();
+        List<String> dropped = new ArrayList<>();
+        for (FoundTopic topic : topics) {
+            if (topic.settings().isEmpty()) {
+                dropped.add(MirrorTopicReconciler.unseenSettings(topic.name()));
+            }
+            settings.unsupported(image, MirrorTopicReconciler.sourceTopic(topic, Set.of()), topic.explicit())
+                    .forEach(config -> dropped.add(MetadataVerifier.notMirrored("Topic", topic.name(), config)));
+        }
+        groups.found()
+                .forEach((group, configs) -> settings.unsupportedOfGroup(image, configs)
+                        .forEach((key, error) -> dropped.add(MetadataVerifier.notMirrored(
+                                "Group", group, "%s=%s (%s)".formatted(key, configs.get(key), error)))));
+        groups.failed().forEach((group, error) -> dropped.add(MetadataVerifier.unreadable(group, error)));
+        return dropped;
+    }
+
+    /** The topics that a reversed link would mirror. */
+    Future<List<String>> reversible(MirrorLink wanted, MirrorSource source) {
+        return source.topics(wanted.topics()::takes)
+                .compose(found -> decide(wanted, found, true))
+                .map(LinkPlans::coming);
+    }
+
+    /**
+     * Tests a link's changed config. Returns its mirror topics if the source has none of them, which indicates a
+     * different cluster.
+     */
+    public Future<List<String>> foreignTopics(MirrorLink changed) {
+        Map<String, TopicId> mirrored = MirrorDecisions.following(cluster.image(), changed.name()).stream()
+                .collect(Collectors.toMap(TopicRegistration::name, TopicRegistration::id));
+        MirrorSource source = open.tentative(changed);
+        return source.topics(mirrored::containsKey)
+                .map(found -> found.stream().anyMatch(topic -> topic.id().equals(mirrored.get(topic.name())))
+                        ? List.<String>of()
+                        : mirrored.keySet().stream().sorted().toList())
+                .onComplete(done -> source.close());
+    }
+
+    private static List<String> coming(List<Outcome<String>> topics) {
+        return topics.stream()
+                .flatMap(topic -> topic instanceof Outcome.Done<String> done ? Stream.of(done.value()) : Stream.of())
+                .toList();
+    }
+
+    private Future<List<Outcome<String>>> decide(MirrorLink wanted, List<FoundTopic> found, boolean existing) {
+        return metadata.submit(state -> {
+                    Decision<Outcome<MirrorLink>> linked = decisions.link(state, wanted, random);
+                    if (linked.reply() instanceof Outcome.Refused<MirrorLink> refused) {
+                        return new Decision<>(List.of(), refused(refused.refusal(), found.size()));
+                    }
+                    ClusterState then = state.apply(linked.changes());
+                    List<SourceTopic> topics = sourceTopics(found);
+                    List<Outcome<String>> decided = decisions
+                            .mirror(then, wanted.name(), topics, existing)
+                            .reply();
+                    return new Decision<>(
+                            List.of(),
+                            existing ? decided : withoutAbsent(then.image(), wanted.name(), topics, decided));
+                })
+                .map(outcome -> outcome instanceof Outcome.Done<List<Outcome<String>>> done
+                        ? done.value()
+                        : refused(((Outcome.Refused<List<Outcome<String>>>) outcome).refusal(), found.size()));
+    }
+
+    private static List<Outcome<String>> withoutAbsent(
+            ClusterImage image, String link, List<SourceTopic> topics, List<Outcome<String>> decided) {
+        List<Outcome<String>> coming = new ArrayList<>(decided);
+        for (int index = 0; index < topics.size(); index++) {
+            Optional<String> why = MirrorDecisions.staysAway(image, link, topics.get(index));
+            if (why.isPresent() && decided.get(index) instanceof Outcome.Done<String>) {
+                coming.set(index, Outcome.refused(OperationError.Reason.TOPIC_ALREADY_EXISTS, why.get()));
+            }
+        }
+        return coming;
+    }
+
+    private static List<Outcome<String>> refused(OperationError operationError, int count) {
+        return Collections.nCopies(count, new Outcome.Refused<>(operationError));
+    }
+
+    static List<SourceTopic> sourceTopics(List<FoundTopic> found) {
+        return found.stream()
+                .map(topic -> MirrorTopicReconciler.sourceTopic(topic, Set.of()))
+                .toList();
+    }
+
+    /** The ACLs and quotas of a source. Immutable. */
+    public record Limits(List<AclEntry> rules, List<QuotaChange> quotas) {}
+
+    /** Fetches the source's ACLs and quotas, as requested. Changes nothing. */
+    public Future<Limits> limits(MirrorLink wanted, boolean rules, boolean quotas) {
+        MirrorSource source = open.tentative(wanted);
+        Future<List<AclEntry>> allowed = rules ? source.rules() : Future.succeededFuture(List.of());
+        Future<List<QuotaChange>> limited = quotas ? source.quotas() : Future.succeededFuture(List.of());
+        return Future.all(allowed, limited)
+                .map(all -> new Limits(allowed.result(), limited.result()))
+                .onComplete(done -> source.close());
+    }
+}

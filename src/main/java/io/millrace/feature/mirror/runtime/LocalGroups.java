@@ -1,0 +1,175 @@
+package io.millrace.feature.mirror.runtime;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.ListGroups;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.runtime.ShardHash;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.queues.partition.ShareOffsets;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads and writes the committed offsets of the groups that this broker coordinates, whatever their type. Thread-safe because it has no state. */
+final class LocalGroups {
+    private static final int PARTITIONS_PER_COMMIT = 1_000;
+
+    private static final Set<String> TYPES = Set.of("classic", "consumer", "share", "streams");
+
+    /** The errors with which a group that has members rejects a commit from outside. */
+    private static final Set<OperationError.Reason> HAS_MEMBERS = Set.of(
+            OperationError.Reason.UNKNOWN_MEMBER_ID,
+            OperationError.Reason.NON_EMPTY_GROUP,
+            OperationError.Reason.ILLEGAL_GENERATION,
+            OperationError.Reason.STALE_MEMBER_EPOCH,
+            OperationError.Reason.REBALANCE_IN_PROGRESS);
+
+    private final int nodeId;
+    private final ClusterView cluster;
+    private final GroupService groups;
+    private final ShareOffsets shares;
+
+    LocalGroups(int nodeId, ClusterView cluster, GroupService groups, ShareOffsets shares) {
+        this.nodeId = nodeId;
+        this.cluster = cluster;
+        this.groups = groups;
+        this.shares = shares;
+    }
+
+    private List<PartitionRegistration> offsetsPartitions() {
+        return cluster.image()
+                .topic(InternalTopics.CONSUMER_OFFSETS)
+                .map(TopicRegistration::partitions)
+                .orElse(List.of());
+    }
+
+    /** How many partitions of the offsets topic this broker leads. */
+    int ledPartitions() {
+        return (int) offsetsPartitions().stream()
+                .filter(partition -> partition.leader() == nodeId)
+                .count();
+    }
+
+    static boolean isMirrored(MirrorLink link, FoundGroup group) {
+        return TYPES.contains(group.kind()) && link.groups().takes(group.id());
+    }
+
+    /** The groups of a source that the link mirrors and that this broker coordinates. */
+    List<FoundGroup> mirroredHere(MirrorLink link, List<FoundGroup> found) {
+        List<PartitionRegistration> partitions = offsetsPartitions();
+        return found.stream()
+                .filter(group -> isMirrored(link, group))
+                .filter(group -> !partitions.isEmpty()
+                        && partitions
+                                        .get(ShardHash.partitionOf(group.id(), partitions.size()))
+                                        .leader()
+                                == nodeId)
+                .toList();
+    }
+
+    /** The groups that exist on this broker. */
+    Future<List<FoundGroup>> list() {
+        return groups.list(new ListGroups(Set.of(), Set.of()))
+                .compose(LocalGroups::require)
+                .map(reply -> reply.groups().stream()
+                        .map(group -> new FoundGroup(
+                                group.groupId(),
+                                group.type().toLowerCase(Locale.ROOT),
+                                Optional.of(!Set.of("Empty", "Dead").contains(group.state()))))
+                        .toList());
+    }
+
+    /** The committed offsets of a group; none if it does not exist. Fails if they cannot be read. */
+    Future<Map<TopicPartition, Long>> read(FoundGroup group) {
+        Future<Outcome<Map<TopicPartition, Long>>> read = group.isShare()
+                ? shares.all(group.id())
+                        .map(outcome -> outcome.map(starts -> starts.stream()
+                                .filter(start -> start.startOffset() >= 0)
+                                .collect(Collectors.toMap(
+                                        ShareOffsets.Position::partition, ShareOffsets.Position::startOffset))))
+                : groups.submit(group.id(), new OffsetFetch(group.id(), Optional.empty(), -1, false, Optional.empty()))
+                        .map(outcome -> outcome.map(reply -> reply.positions().stream()
+                                .filter(committed -> committed.offset() >= 0)
+                                .collect(Collectors.toMap(
+                                        OffsetFetch.FetchedPosition::partition, OffsetFetch.FetchedPosition::offset))));
+        return read.compose(outcome -> refusalOf(outcome)
+                        .filter(operationError -> operationError.reason() == OperationError.Reason.GROUP_ID_NOT_FOUND)
+                        .isPresent()
+                ? Future.succeededFuture(Map.of())
+                : require(outcome));
+    }
+
+    /** Commits offsets. The result is false if the group has members, which own its offsets; any other error fails the future. */
+    Future<Boolean> write(FoundGroup group, Map<TopicPartition, FoundPosition> offsets) {
+        if (offsets.isEmpty()) {
+            return Future.succeededFuture(true);
+        }
+        return (group.isShare() ? moveShares(group.id(), offsets) : commit(group.id(), offsets))
+                .compose(error ->
+                        error.isEmpty() || HAS_MEMBERS.contains(error.get().reason())
+                                ? Future.succeededFuture(error.isEmpty())
+                                : Future.failedFuture(new MirrorSourceException(
+                                        EmbeddedMessage.ended(error.get().message()))));
+    }
+
+    private Future<Optional<OperationError>> moveShares(String group, Map<TopicPartition, FoundPosition> offsets) {
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        offsets.forEach((partition, position) -> starts.put(partition, position.offset()));
+        return shares.alter(group, starts).map(outcome -> firstError(outcome, errors -> errors.values().stream()));
+    }
+
+    private Future<Optional<OperationError>> commit(String group, Map<TopicPartition, FoundPosition> offsets) {
+        List<OffsetCommit.Position> all = new ArrayList<>();
+        offsets.forEach((partition, position) -> cluster.image()
+                .topic(partition.topic())
+                .ifPresent(topic -> all.add(new OffsetCommit.Position(
+                        topic.id(), partition, position.offset(), position.leaderEpoch(), position.metadata()))));
+        Future<Optional<OperationError>> committed = Future.succeededFuture(Optional.empty());
+        for (int from = 0; from < all.size(); from += PARTITIONS_PER_COMMIT) {
+            List<OffsetCommit.Position> some = all.subList(from, Math.min(all.size(), from + PARTITIONS_PER_COMMIT));
+            OffsetCommit commit = new OffsetCommit(group, "", Optional.empty(), -1, Optional.empty(), true, some);
+            committed = committed.compose(before -> groups.submit(group, commit)
+                    .map(outcome -> before.or(() -> firstError(
+                            outcome, reply -> reply.positions().stream().map(OffsetCommit.StoredPosition::refusal)))));
+        }
+        return committed;
+    }
+
+    private static <T> Optional<OperationError> firstError(
+            Outcome<T> outcome, Function<T, Stream<Optional<OperationError>>> ofPartitions) {
+        return outcome instanceof Outcome.Done<T> done
+                ? ofPartitions.apply(done.value()).flatMap(Optional::stream).findFirst()
+                : refusalOf(outcome);
+    }
+
+    private static Optional<OperationError> refusalOf(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Refused<?> refused ? Optional.of(refused.refusal()) : Optional.empty();
+    }
+
+    /** The value of an outcome, or a failure with its error message. */
+    static <T> Future<T> require(Outcome<T> outcome) {
+        return outcome instanceof Outcome.Done<T> done
+                ? Future.succeededFuture(done.value())
+                : Future.failedFuture(new MirrorSourceException(
+                        EmbeddedMessage.ended(refusalOf(outcome).orElseThrow().message())));
+    }
+}

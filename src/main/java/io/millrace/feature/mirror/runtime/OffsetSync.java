@@ -1,0 +1,178 @@
+package io.millrace.feature.mirror.runtime;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.common.Clock;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
+import io.millrace.feature.mirror.runtime.MirrorSource.PerGroup;
+import io.millrace.coordinator.group.service.LogViews;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Mirrors the committed offsets of the groups that this broker coordinates. An offset is never set beyond the mirrored records, and never
+ * lowered once a consumer has committed it here. Confined to one context.
+ */
+final class OffsetSync {
+    /** Offsets are written again before they expire, which they do in a group without members. */
+    private static final long REFRESH_MS = 3_600_000;
+
+    private final LocalGroups groups;
+    private final LogViews logs;
+    private final ClusterView cluster;
+    private final Clock clock;
+
+    /** By link and group. */
+    private final Map<String, Map<String, Synced>> synced = new HashMap<>();
+
+    /**
+     * The last sync of a group.
+     *
+     * @param wanted the offsets of the source, limited to the mirrored records
+     * @param written those of them that were applied
+     */
+    private record Synced(
+            Map<TopicPartition, FoundPosition> wanted, Map<TopicPartition, FoundPosition> written, long atMs) {}
+
+    OffsetSync(LocalGroups groups, LogViews logs, ClusterView cluster, Clock clock) {
+        this.groups = groups;
+        this.logs = logs;
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    void retain(Set<String> links) {
+        synced.keySet().retainAll(links);
+    }
+
+    /** Makes the next sync check every group, including those whose offsets did not change at the source. */
+    void invalidate(String link) {
+        synced.computeIfAbsent(link, first -> new HashMap<>())
+                .replaceAll((group, last) -> new Synced(Map.of(), last.written(), last.atMs()));
+    }
+
+    /** Syncs once, and returns an error message for each group that failed. */
+    Future<List<String>> sync(MirrorLink link, MirrorSource source) {
+        return source.groups()
+                .map(found -> groups.mirroredHere(link, found))
+                .compose(ours -> source.offsets(ours)
+                        .compose(offsets ->
+                                mirroredEnds(link, offsets).compose(ends -> write(link, ours, offsets, ends))));
+    }
+
+    /** The local end offsets of the partitions that the link mirrors and that have a committed offset. */
+    Future<Map<TopicPartition, Long>> mirroredEnds(
+            MirrorLink link, PerGroup<Map<TopicPartition, FoundPosition>> offsets) {
+        return logs.ends(offsets.found().values().stream()
+                .flatMap(ofGroup -> ofGroup.keySet().stream())
+                .distinct()
+                .filter(partition -> isMirrored(link, partition))
+                .toList());
+    }
+
+    boolean isMirrored(MirrorLink link, TopicPartition partition) {
+        ClusterImage image = cluster.image();
+        return image.topic(partition.topic())
+                .flatMap(topic -> image.mirrors().sourceOf(topic.id()))
+                .filter(from -> from.name().equals(link.name()))
+                .isPresent();
+    }
+
+    private Future<List<String>> write(
+            MirrorLink link,
+            List<FoundGroup> ours,
+            PerGroup<Map<TopicPartition, FoundPosition>> offsets,
+            Map<TopicPartition, Long> ends) {
+        Map<String, Synced> before = synced.computeIfAbsent(link.name(), first -> new HashMap<>());
+        before.keySet().retainAll(ours.stream().map(FoundGroup::id).collect(Collectors.toSet()));
+        List<String> errors = new ArrayList<>();
+        offsets.failed().forEach((group, error) -> errors.add(notMirrored(group, error)));
+        long nowMs = clock.monotonicMs();
+        Future<Boolean> all = Future.succeededFuture(true);
+        for (FoundGroup group : ours) {
+            Map<TopicPartition, FoundPosition> wanted =
+                    limited(offsets.found().getOrDefault(group.id(), Map.of()), ends);
+            Synced last = before.getOrDefault(group.id(), new Synced(Map.of(), Map.of(), nowMs));
+            if (!wanted.isEmpty() && (!wanted.equals(last.wanted()) || nowMs - last.atMs() > REFRESH_MS)) {
+                all = all.compose(done -> groups.read(group))
+                        .compose(local -> {
+                            Map<TopicPartition, FoundPosition> applicable = applicable(wanted, local, last.written());
+                            return groups.write(group, toWrite(link, group, applicable, local))
+                                    .onSuccess(stored -> {
+                                        if (stored) {
+                                            before.put(group.id(), new Synced(wanted, applicable, nowMs));
+                                        }
+                                    });
+                        })
+                        .otherwise(failure ->
+                                errors.add(notMirrored(group.id(), MirrorSourceException.messageOf(failure))));
+            }
+        }
+        return all.map(errors);
+    }
+
+    private static String notMirrored(String group, String error) {
+        return "Committed offsets of group " + group + " are not mirrored. " + error;
+    }
+
+    /** Caps the offsets at the end offsets, omitting partitions whose end offset is unknown. */
+    static Map<TopicPartition, FoundPosition> limited(
+            Map<TopicPartition, FoundPosition> offsets, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, FoundPosition> limited = new HashMap<>();
+        offsets.forEach((partition, position) -> {
+            Long end = ends.get(partition);
+            if (end != null) {
+                limited.put(
+                        partition,
+                        position.offset() > end
+                                ? new FoundPosition(end, OffsetFetch.NO_LEADER_EPOCH, position.metadata())
+                                : position);
+            }
+        });
+        return limited;
+    }
+
+    /**
+     * An offset is lowered only if it is still the one that the link wrote, which means that the group was reset at the
+     * source.
+     */
+    private static Map<TopicPartition, FoundPosition> applicable(
+            Map<TopicPartition, FoundPosition> wanted,
+            Map<TopicPartition, Long> local,
+            Map<TopicPartition, FoundPosition> written) {
+        Map<TopicPartition, FoundPosition> applicable = new HashMap<>();
+        wanted.forEach((partition, position) -> {
+            Long here = local.get(partition);
+            FoundPosition mirrored = written.get(partition);
+            if (here == null || here <= position.offset() || (mirrored != null && mirrored.offset() == here)) {
+                applicable.put(partition, position);
+            }
+        });
+        return applicable;
+    }
+
+    /**
+     * Excludes topics that were promoted in the meantime, and unchanged share partitions, where a write releases all
+     * record locks.
+     */
+    private Map<TopicPartition, FoundPosition> toWrite(
+            MirrorLink link,
+            FoundGroup group,
+            Map<TopicPartition, FoundPosition> applicable,
+            Map<TopicPartition, Long> local) {
+        Map<TopicPartition, FoundPosition> changes = new HashMap<>(applicable);
+        changes.entrySet()
+                .removeIf(entry -> !isMirrored(link, entry.getKey())
+                        || (group.isShare() && entry.getValue().offset() == local.getOrDefault(entry.getKey(), -1L)));
+        return changes;
+    }
+}

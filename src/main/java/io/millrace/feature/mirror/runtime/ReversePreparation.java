@@ -1,0 +1,135 @@
+package io.millrace.feature.mirror.runtime;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
+import io.millrace.feature.mirror.compare.Difference;
+import io.millrace.feature.mirror.compare.Difference.Check;
+import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.feature.mirror.compare.Report;
+import io.millrace.partition.HostedPartition;
+import io.millrace.coordinator.group.service.LogViews;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+
+/**
+ * The steps that each broker runs before this cluster's topics become mirrors of the cluster that took over. Both steps
+ * are idempotent. Stateless and thread-safe.
+ */
+public final class ReversePreparation {
+    private final OpenLinks open;
+    private final ClusterView cluster;
+    private final LogViews logs;
+    private final LinkPlans plans;
+    private final LedPartitions led;
+    private final LocalGroups groups;
+
+    ReversePreparation(
+            MirrorService.Ports ports, OpenLinks open, LinkPlans plans, LedPartitions led, LocalGroups groups) {
+        this.open = open;
+        this.cluster = ports.cluster();
+        this.logs = ports.logs();
+        this.plans = plans;
+        this.led = led;
+        this.groups = groups;
+    }
+
+    /** Leader epochs show where two logs diverge. This checks that the records before that point are in fact the same. */
+    public Future<Report> verifySharedRecords(MirrorLink link) {
+        return withDivergence(link, (source, diverging) -> {
+            List<HostedPartition> partitions = led.of(diverging.keySet().stream()
+                    .map(TopicPartition::topic)
+                    .distinct()
+                    .flatMap(topic -> cluster.image().topic(topic).stream())
+                    .toList());
+            return source.starts(partitions.stream()
+                            .map(HostedPartition::topicPartition)
+                            .toList())
+                    .compose(starts -> {
+                        Map<HostedPartition, OffsetRange> ranges = new HashMap<>();
+                        Map<TopicPartition, OffsetRange> named = new HashMap<>();
+                        for (HostedPartition hosted : partitions) {
+                            TopicPartition partition = hosted.topicPartition();
+                            OffsetRange range = LedPartitions.tail(
+                                    hosted,
+                                    starts.getOrDefault(partition, 0L),
+                                    Objects.requireNonNull(diverging.get(partition))
+                                            .start());
+                            ranges.put(hosted, range);
+                            named.put(partition, range);
+                        }
+                        return source.checksums(named).compose(checksums -> led.compare(ranges, checksums));
+                    });
+        });
+    }
+
+    /**
+     * Lowers the committed offsets that are ahead of the new source, which the regular sync never does. They refer to records that are about
+     * to be truncated. A group that the source does not know continues where the logs diverge.
+     */
+    public Future<Report> rewindGroups(MirrorLink link) {
+        return withDivergence(
+                link,
+                (source, diverging) -> groups.list()
+                        .compose(local -> source.groups()
+                                .compose(found -> source.offsets(groups.mirroredHere(link, found)))
+                                .compose(offsets -> {
+                                    List<Difference> differences = new ArrayList<>();
+                                    Future<Boolean> all = Future.succeededFuture(true);
+                                    for (FoundGroup group : local) {
+                                        Map<TopicPartition, FoundPosition> there =
+                                                offsets.found().getOrDefault(group.id(), Map.of());
+                                        all = all.compose(done -> groups.read(group))
+                                                .compose(here -> groups.write(group, rewound(here, there, diverging)))
+                                                .onSuccess(stored -> {
+                                                    if (!stored) {
+                                                        differences.add(
+                                                                Difference.different(
+                                                                        Check.OFFSETS,
+                                                                        "Group " + group.id()
+                                                                                + " is ahead of the new source and has members here. Stop them first."));
+                                                    }
+                                                });
+                                    }
+                                    return all.map(differences);
+                                })));
+    }
+
+    private static Map<TopicPartition, FoundPosition> rewound(
+            Map<TopicPartition, Long> here,
+            Map<TopicPartition, FoundPosition> there,
+            Map<TopicPartition, OffsetRange> diverging) {
+        Map<TopicPartition, FoundPosition> rewound = new HashMap<>();
+        here.forEach((partition, offset) -> {
+            OffsetRange truncated = diverging.get(partition);
+            if (truncated != null) {
+                FoundPosition limit = there.getOrDefault(
+                        partition, new FoundPosition(truncated.start(), OffsetFetch.NO_LEADER_EPOCH, ""));
+                if (offset > limit.offset()) {
+                    rewound.put(partition, limit);
+                }
+            }
+        });
+        return rewound;
+    }
+
+    private Future<Report> withDivergence(
+            MirrorLink link,
+            BiFunction<MirrorSource, Map<TopicPartition, OffsetRange>, Future<List<Difference>>> step) {
+        MirrorSource source = open.tentative(link);
+        Future<List<Difference>> done = plans.reversible(link, source)
+                .compose(topics -> DivergentRecords.find(cluster.image(), topics, logs, source))
+                .compose(diverging -> diverging.isEmpty() ? MirrorVerifier.none() : step.apply(source, diverging));
+        return MirrorVerifier.orUnknown(Check.RECORDS, done)
+                .map(differences -> Report.of(0, 0, differences))
+                .onComplete(closing -> source.close());
+    }
+}

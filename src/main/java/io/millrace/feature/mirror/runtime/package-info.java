@@ -1,0 +1,18 @@
+/**
+ * Mirrors topics from other clusters: assigns partitions to fetchers, creates mirror topics, syncs committed offsets,
+ * and promotes topics.
+ *
+ * <pre>
+ *   image ─► OpenLinks ─ MirroredPartition ─► MirrorSource ══ Kafka's Fetch ══► any broker that speaks Kafka's protocol
+ *                              ▲                   │
+ *   owner ◄── LeaderFetchResult ────┴───────────────────┘
+ * </pre>
+ *
+ * <p>A mirror partition has a local leader and followers like any other. Its leader fetches the records from the
+ * source, preserving their offsets, leader epochs and bytes. May depend on partition, cluster, service, share,
+ * mirror.compare, coordinator.group.command, replica, storage, record, config and common.
+ */
+@NullMarked
+package io.millrace.feature.mirror.runtime;
+
+import org.jspecify.annotations.NullMarked;

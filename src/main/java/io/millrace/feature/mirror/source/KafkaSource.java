@@ -1,0 +1,166 @@
+package io.millrace.feature.mirror.source;
+
+import io.millrace.metadata.controller.SourceLeaderEpoch;
+import io.millrace.common.TopicPartition;
+import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
+import io.millrace.feature.mirror.runtime.MirrorSource;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundGroup;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundPosition;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
+import io.millrace.feature.mirror.runtime.MirroredPartition;
+import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.feature.mirror.compare.RecordChecksum;
+import io.millrace.security.quota.QuotaChange;
+import io.millrace.security.access.AclEntry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+
+/**
+ * A source cluster that speaks the Kafka protocol. Thread-safe because its components are. The fetch thread starts with
+ * the first partition.
+ */
+final class KafkaSource implements MirrorSource {
+    private final SourceAdmin admin;
+    private final SourceGroups groups;
+    private final SourceStream stream;
+    private final String name;
+    private final AtomicBoolean started = new AtomicBoolean();
+
+    KafkaSource(Vertx vertx, SourceSettings settings, Consumer<SourceLeaderEpoch> terms) {
+        this.admin = new SourceAdmin(vertx, settings);
+        this.groups = new SourceGroups(admin, settings.link().address());
+        this.stream = new SourceStream(settings, terms);
+        this.name = settings.link().name();
+    }
+
+    @Override
+    public Future<List<FoundTopic>> topics(Predicate<String> names) {
+        return admin.topics(names);
+    }
+
+    @Override
+    public Future<Set<String>> absent(List<String> topics) {
+        return admin.absent(topics);
+    }
+
+    @Override
+    public Future<Map<String, Long>> sizes(List<String> topics) {
+        return admin.sizes(topics);
+    }
+
+    @Override
+    public Future<List<FoundGroup>> groups() {
+        return groups.list();
+    }
+
+    @Override
+    public Future<PerGroup<Map<TopicPartition, FoundPosition>>> offsets(List<FoundGroup> wanted) {
+        return groups.offsets(wanted);
+    }
+
+    @Override
+    public Future<PerGroup<Boolean>> active(List<FoundGroup> wanted) {
+        return groups.active(wanted);
+    }
+
+    @Override
+    public Future<PerGroup<Map<String, String>>> groupConfigs(Predicate<String> names) {
+        return groups.configs(names);
+    }
+
+    @Override
+    public Future<List<String>> users() {
+        return admin.users();
+    }
+
+    @Override
+    public Future<List<AclEntry>> rules() {
+        return admin.rules();
+    }
+
+    @Override
+    public boolean hasNoAuthorizer(Throwable failure) {
+        return failure.getCause() != null
+                && SourceErrors.cause(failure.getCause()) instanceof SecurityDisabledException;
+    }
+
+    @Override
+    public Future<List<QuotaChange>> quotas() {
+        return admin.quotas();
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> ends(List<TopicPartition> partitions) {
+        return admin.offsets(partitions, OffsetSpec.latest());
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> stableEnds(List<TopicPartition> partitions) {
+        return admin.offsets(partitions, OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges) {
+        return admin.firstCommitted(ranges);
+    }
+
+    @Override
+    public Future<Map<TopicPartition, FoundPosition>> wayBackProgress() {
+        return groups.wayBackProgress();
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> starts(List<TopicPartition> partitions) {
+        return admin.offsets(partitions, OffsetSpec.earliest());
+    }
+
+    @Override
+    public Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges) {
+        return admin.checksums(ranges);
+    }
+
+    @Override
+    public void limit(boolean paused, long maxBytesPerSecond) {
+        stream.limit(paused, maxBytesPerSecond);
+    }
+
+    @Override
+    public Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here) {
+        return admin.sharedEnds(here);
+    }
+
+    @Override
+    public void follow(MirroredPartition partition) {
+        stream.follow(partition);
+        if (started.compareAndSet(false, true)) {
+            Thread thread = new Thread(stream, "millrace-mirror-" + name);
+            thread.setDaemon(true);
+            thread.start();
+        }
+    }
+
+    @Override
+    public void leave(MirroredPartition partition) {
+        stream.leave(partition);
+    }
+
+    @Override
+    public boolean isClosed() {
+        return admin.isClosed();
+    }
+
+    @Override
+    public void close() {
+        stream.close();
+        admin.close();
+    }
+}

@@ -1,0 +1,374 @@
+package io.millrace.feature.mirror.source;
+
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.feature.mirror.runtime.LogEndAndEpoch;
+import io.millrace.feature.mirror.runtime.MirrorSource.FoundTopic;
+import io.millrace.feature.mirror.compare.OffsetRange;
+import io.millrace.feature.mirror.compare.RecordChecksum;
+import io.millrace.feature.mirror.compare.SourceTopicIds;
+import io.millrace.security.quota.QuotaChange;
+import io.millrace.security.access.AclEntry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.ClientUtils;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Queries a source cluster's topics and groups through Kafka's admin client, which is created on first use. Thread-safe
+ * because the client is, and at most one exists.
+ */
+final class SourceAdmin {
+    private static final Logger log = LoggerFactory.getLogger(SourceAdmin.class);
+
+    private static final int CONNECT_MS = 5_000;
+
+    private final Vertx vertx;
+    private final MirrorLink link;
+    private final SourceSettings settings;
+    private final AtomicReference<@Nullable Admin> client = new AtomicReference<>();
+    private volatile boolean closed;
+    /**
+     * Whether the source has ever responded, which proves that it speaks Kafka and that the address and credentials are
+     * correct.
+     */
+    private volatile boolean answered;
+
+    SourceAdmin(Vertx vertx, SourceSettings settings) {
+        this.vertx = vertx;
+        this.link = settings.link();
+        this.settings = settings;
+    }
+
+    <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question) {
+        return ask(question, "");
+    }
+
+    /**
+     * Sends an admin request.
+     *
+     * @param right the permission that the link's user needs on the source; empty if the source's error names it
+     */
+    private <T> Future<T> ask(Function<Admin, KafkaFuture<T>> question, String right) {
+        Promise<T> answer = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        // Creating a client resolves host names and reads files.
+        vertx.executeBlocking(
+                        () -> question.apply(admin()).whenComplete((value, thrown) -> {
+                            if (thrown == null) {
+                                answered = true;
+                                answer.tryComplete(value);
+                            } else {
+                                answer.tryFail(SourceErrors.trouble(link.address(), thrown, right, answered));
+                            }
+                        }),
+                        false)
+                .onFailure(thrown -> answer.tryFail(SourceErrors.trouble(link.address(), thrown)));
+        return answer.future();
+    }
+
+    /** Sends a request whose result has a future for each key, and waits for all of them. A failure of one key leaves the others intact. */
+    <T> Future<Map<String, Future<T>>> askEach(Function<Admin, Map<String, KafkaFuture<T>>> request) {
+        Context context = vertx.getOrCreateContext();
+        return ask(admin -> KafkaFuture.completedFuture(request.apply(admin))).compose(pending -> {
+            Map<String, Future<T>> results = new HashMap<>();
+            pending.forEach(
+                    (key, result) -> results.put(key, Future.fromCompletionStage(result.toCompletionStage(), context)));
+            return Future.join(List.copyOf(results.values())).transform(all -> Future.succeededFuture(results));
+        });
+    }
+
+    /** The configs of resources by name. */
+    Future<Map<String, Future<Config>>> configs(ConfigResource.Type type, Collection<String> names) {
+        List<ConfigResource> resources =
+                names.stream().map(name -> new ConfigResource(type, name)).toList();
+        return askEach(admin -> admin.describeConfigs(resources).values().entrySet().stream()
+                .collect(Collectors.toMap(entry -> entry.getKey().name(), Map.Entry::getValue)));
+    }
+
+    private Admin admin() {
+        Admin known = client.get();
+        if (known != null) {
+            return known;
+        }
+        Map<String, Object> read = settings.read();
+        requireSomebody(read);
+        Admin made = Admin.create(read);
+        if (closed || !client.compareAndSet(null, made)) {
+            made.close(Duration.ZERO);
+        }
+        Admin first = client.get();
+        if (first == null) {
+            throw new KafkaException("the link is being closed");
+        }
+        return first;
+    }
+
+    /** Fails fast if nothing is listening. The client would otherwise retry until the request times out. */
+    private static void requireSomebody(Map<String, Object> settings) {
+        AdminClientConfig config = new AdminClientConfig(settings);
+        List<InetSocketAddress> addresses = ClientUtils.parseAndValidateAddresses(
+                config.getList(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG),
+                config.getString(CommonClientConfigs.CLIENT_DNS_LOOKUP_CONFIG));
+        for (InetSocketAddress address : addresses) {
+            try (Socket socket = new Socket()) {
+                socket.connect(address, Math.max(1_000, CONNECT_MS / addresses.size()));
+                return;
+            } catch (IOException nobody) {
+                log.debug("Failed to connect to {}", address, nobody);
+            }
+        }
+        throw new TimeoutException("failed to connect to any of " + addresses);
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
+    void close() {
+        closed = true;
+        Admin known = client.getAndSet(null);
+        if (known != null) {
+            vertx.<Void>executeBlocking(
+                            () -> {
+                                known.close(Duration.ZERO); // Blocks until the client's thread exits.
+                                return null;
+                            },
+                            false)
+                    .onFailure(failed -> log.warn("Failed to close the admin client for {}", link.address(), failed));
+        }
+    }
+
+    // ---- topics
+
+    Future<List<FoundTopic>> topics(Predicate<String> names) {
+        return ask(admin -> admin.listTopics(new ListTopicsOptions().listInternal(false))
+                        .listings())
+                .compose(listings -> {
+                    List<String> wanted = listings.stream()
+                            .map(TopicListing::name)
+                            .filter(name -> names.test(name) && !InternalTopics.contains(name))
+                            .sorted()
+                            .toList();
+                    return wanted.isEmpty() ? Future.succeededFuture(List.of()) : describe(wanted);
+                });
+    }
+
+    private Future<List<FoundTopic>> describe(List<String> names) {
+        return ask(admin -> admin.describeTopics(names).allTopicNames())
+                .compose(topics -> clusterIdFor(topics.values())
+                        .compose(clusterId -> configs(ConfigResource.Type.TOPIC, names)
+                                .map(configs -> topics.values().stream()
+                                        .map(topic -> found(topic, clusterId, configs.get(topic.name())))
+                                        .toList())));
+    }
+
+    /** Only needed to derive IDs for topics that have none. */
+    private Future<String> clusterIdFor(Collection<TopicDescription> topics) {
+        return topics.stream().anyMatch(topic -> idOf(topic).equals(TopicId.ZERO))
+                ? ask(admin -> admin.describeCluster().clusterId())
+                : Future.succeededFuture("");
+    }
+
+    private static TopicId idOf(TopicDescription topic) {
+        Uuid id = topic.topicId();
+        return id == null ? TopicId.ZERO : new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    /** Reading configs needs a separate permission, and records can be mirrored without them. */
+    private static FoundTopic found(TopicDescription topic, String clusterId, @Nullable Future<Config> config) {
+        Map<String, String> settings = new HashMap<>();
+        Set<String> explicit = new HashSet<>();
+        if (config != null && config.succeeded()) {
+            for (ConfigEntry entry : config.result().entries()) {
+                if (entry.value() != null) {
+                    settings.put(entry.name(), entry.value());
+                }
+                if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                    explicit.add(entry.name());
+                }
+            }
+        }
+        return new FoundTopic(
+                SourceTopicIds.of(idOf(topic), clusterId, topic.name()),
+                topic.name(),
+                topic.partitions().size(),
+                topic.partitions().stream()
+                        .mapToInt(partition -> partition.replicas().size())
+                        .max()
+                        .orElse(1),
+                settings,
+                explicit);
+    }
+
+    Future<Set<String>> absent(List<String> topics) {
+        if (topics.isEmpty()) {
+            return Future.succeededFuture(Set.of());
+        }
+        return askEach(admin -> admin.describeTopics(topics).topicNameValues())
+                .map(results -> results.entrySet().stream()
+                        .filter(result -> result.getValue().failed()
+                                && SourceErrors.cause(result.getValue().cause())
+                                        instanceof UnknownTopicOrPartitionException)
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Uses the largest replica of each partition, because one that is catching up is smaller. */
+    Future<Map<String, Long>> sizes(List<String> topics) {
+        Set<String> wanted = Set.copyOf(topics);
+        return ask(admin -> admin.describeCluster().nodes())
+                .compose(nodes -> ask(admin -> admin.describeLogDirs(
+                                nodes.stream().map(Node::id).toList())
+                        .allDescriptions()))
+                .map(brokers -> {
+                    Map<org.apache.kafka.common.TopicPartition, Long> largest = new HashMap<>();
+                    brokers.values()
+                            .forEach(directories -> directories
+                                    .values()
+                                    .forEach(directory -> directory
+                                            .replicaInfos()
+                                            .forEach((partition, replica) -> {
+                                                if (wanted.contains(partition.topic()) && !replica.isFuture()) {
+                                                    largest.merge(partition, replica.size(), Math::max);
+                                                }
+                                            })));
+                    Map<String, Long> sizes = new HashMap<>();
+                    largest.forEach((partition, size) -> sizes.merge(partition.topic(), size, Long::sum));
+                    return sizes;
+                });
+    }
+
+    Future<Map<TopicPartition, Long>> offsets(Collection<TopicPartition> partitions, OffsetSpec spec) {
+        return offsets(partitions, spec, IsolationLevel.READ_UNCOMMITTED);
+    }
+
+    Future<Map<TopicPartition, Long>> offsets(
+            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+        return listOffsets(partitions, spec, isolation).map(found -> {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            found.forEach((partition, listed) -> offsets.put(own(partition), listed.offset()));
+            return offsets;
+        });
+    }
+
+    private Future<Map<org.apache.kafka.common.TopicPartition, ListOffsetsResultInfo>> listOffsets(
+            Collection<TopicPartition> partitions, OffsetSpec spec, IsolationLevel isolation) {
+        Map<org.apache.kafka.common.TopicPartition, OffsetSpec> wanted = new HashMap<>();
+        partitions.forEach(partition -> wanted.put(theirs(partition), spec));
+        return wanted.isEmpty()
+                ? Future.succeededFuture(Map.of())
+                : ask(admin -> admin.listOffsets(wanted, new ListOffsetsOptions(isolation))
+                        .all());
+    }
+
+    Future<Map<TopicPartition, List<RecordChecksum>>> checksums(Map<TopicPartition, OffsetRange> ranges) {
+        if (ranges.isEmpty()) {
+            return Future.succeededFuture(Map.of());
+        }
+        return vertx.executeBlocking(() -> SourceChecksums.read(settings.read(), ranges), false)
+                .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
+    }
+
+    Future<Map<TopicPartition, Long>> firstCommitted(Map<TopicPartition, OffsetRange> ranges) {
+        if (ranges.isEmpty()) {
+            return Future.succeededFuture(Map.of());
+        }
+        return offsets(ranges.keySet(), OffsetSpec.earliest()).compose(starts -> {
+            Map<TopicPartition, OffsetRange> retained = new HashMap<>(ranges);
+            retained.replaceAll((partition, range) ->
+                    new OffsetRange(Math.max(range.start(), starts.getOrDefault(partition, 0L)), range.endExclusive()));
+            return vertx.executeBlocking(() -> SourceChecksums.firstCommitted(settings.read(), retained), false)
+                    .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown)));
+        });
+    }
+
+    Future<Map<TopicPartition, Long>> sharedEnds(Map<TopicPartition, LogEndAndEpoch> here) {
+        Map<org.apache.kafka.common.TopicPartition, LogEndAndEpoch> tips = new HashMap<>();
+        here.forEach((partition, tip) -> tips.put(theirs(partition), tip));
+        return listOffsets(here.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
+                .compose(there -> vertx.executeBlocking(
+                                () -> LogDivergenceFinder.find(settings.read(), tips, there), false)
+                        .recover(thrown -> Future.failedFuture(SourceErrors.trouble(link.address(), thrown))))
+                .map(found -> {
+                    Map<TopicPartition, Long> shared = new HashMap<>();
+                    found.forEach((partition, end) -> shared.put(own(partition), end));
+                    return shared;
+                });
+    }
+
+    static org.apache.kafka.common.TopicPartition theirs(TopicPartition partition) {
+        return new org.apache.kafka.common.TopicPartition(partition.topic(), partition.partition());
+    }
+
+    static TopicPartition own(org.apache.kafka.common.TopicPartition partition) {
+        return new TopicPartition(partition.topic(), partition.partition());
+    }
+
+    // ---- users, ACLs and quotas
+
+    Future<List<String>> users() {
+        return ask(admin -> admin.describeUserScramCredentials().users())
+                .map(users -> users.stream().sorted().toList())
+                .otherwise(List.of()); // Needs an additional permission, and Kafka 2.7.
+    }
+
+    Future<List<AclEntry>> rules() {
+        return ask(admin -> admin.describeAcls(AclBindingFilter.ANY).values(), "DESCRIBE on the cluster")
+                .map(bindings -> bindings.stream()
+                        .flatMap(binding -> SourceAclConverter.of(binding).stream())
+                        .toList());
+    }
+
+    Future<List<QuotaChange>> quotas() {
+        return ask(
+                        admin -> admin.describeClientQuotas(ClientQuotaFilter.all())
+                                .entities(),
+                        "DESCRIBE_CONFIGS on the cluster")
+                .map(found -> found.entrySet().stream()
+                        .map(quota -> SourceAclConverter.quota(quota.getKey(), quota.getValue()))
+                        .filter(change -> change.complaint().isEmpty())
+                        .toList());
+    }
+}

@@ -1,0 +1,201 @@
+package io.millrace.feature.mirror.source;
+
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.controller.MirrorDecisions;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.Outcome;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.replica.FetchPoint;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.FetchResponse;
+import org.apache.kafka.common.utils.Time;
+
+/**
+ * Applies a source's fetch responses to the local partitions, and decides whether each one continues, backs off or
+ * refreshes its leader. Confined to the stream's thread, which also receives the partitions' replies.
+ */
+final class SourceResponseHandler {
+    static final long TROUBLE_REST_MS = 5_000;
+
+    private final MirrorLink link;
+    private final SourceLeaders leaders;
+    private final Time time;
+    /** Runs a task on the stream's thread. */
+    private final Consumer<Runnable> stream;
+
+    private long turn;
+
+    SourceResponseHandler(MirrorLink link, SourceLeaders leaders, Time time, Consumer<Runnable> stream) {
+        this.link = link;
+        this.leaders = leaders;
+        this.time = time;
+        this.stream = stream;
+    }
+
+    /** Handles the response for one partition and returns its size. */
+    int take(
+            NetworkClient network,
+            SourceConnection lane,
+            MirrorFetchState mirror,
+            FetchPoint point,
+            FetchResponseData.PartitionData data) {
+        if (!point.equals(mirror.next())) {
+            return 0; // The partition's fetch has restarted in the meantime.
+        }
+        Errors error = Errors.forCode(data.errorCode());
+        switch (error) {
+            case NONE -> {
+                return FetchResponse.isDivergingEpoch(data)
+                        ? diverge(mirror, point, data.divergingEpoch())
+                        : append(mirror, point, data);
+            }
+            case OFFSET_OUT_OF_RANGE -> {
+                mirror.next(null);
+                mirror.asked(true);
+                new SourceOffsetLookup(network, lane, mirror, point, link, time, this::outOfRange).ask();
+            }
+            case NOT_LEADER_OR_FOLLOWER,
+                    FENCED_LEADER_EPOCH,
+                    UNKNOWN_LEADER_EPOCH,
+                    LEADER_NOT_AVAILABLE,
+                    REPLICA_NOT_AVAILABLE,
+                    OFFSET_NOT_AVAILABLE -> {
+                mirror.lostLeader();
+                leaders.look();
+            }
+            default -> {
+                mirror.partition().stalls(SourceErrors.sentence(error, link.address(), mirror.topic()));
+                mirror.lostLeader();
+                mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+                leaders.look();
+            }
+        }
+        return 0;
+    }
+
+    /** Returns the raw records of a response. */
+    static ByteBuffer records(FetchResponseData.PartitionData data) {
+        return data.records() instanceof MemoryRecords records ? records.buffer() : ByteBuffer.allocate(0);
+    }
+
+    private int append(MirrorFetchState mirror, FetchPoint point, FetchResponseData.PartitionData data) {
+        mirror.partition().sourceHas(data.logStartOffset(), data.highWatermark());
+        ByteBuffer sent = records(data);
+        WholeBatches whole = WholeBatches.in(sent, point.fetchOffset(), point.lastFetchedEpoch());
+        int sizeBytes = whole.records().remaining();
+        if (sizeBytes == 0 && sent.hasRemaining()) {
+            mirror.partition()
+                    .stalls("The source at " + link.address() + " returned " + sent.remaining() + " bytes for "
+                            + mirror.partition().topicPartition() + " at offset " + point.fetchOffset()
+                            + " that contain no complete record batch.");
+            mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+            return 0;
+        }
+        boolean cutAtStart = data.logStartOffset() > mirror.partition().logStart();
+        if (sizeBytes == 0 && !cutAtStart) {
+            return 0;
+        }
+        if (sizeBytes > 0) {
+            mirror.pieces().learn(whole.nextOffset() - point.fetchOffset(), sizeBytes);
+        }
+        return append(mirror, point, whole, data) ? sizeBytes : 0;
+    }
+
+    /**
+     * Passes the next batches to the partition's owner to append. Returns false if the partition must first advance to
+     * a later leader epoch.
+     */
+    boolean append(
+            MirrorFetchState mirror, FetchPoint point, WholeBatches whole, FetchResponseData.PartitionData data) {
+        if (whole.lastEpoch() > point.leaderEpoch()) {
+            mirror.ledBy(mirror.broker(), whole.lastEpoch()); // A leader election that has not been reported yet.
+            return false;
+        }
+        int sizeBytes = whole.records().remaining();
+        if (sizeBytes > 0) {
+            mirror.next(new FetchPoint(point.leaderEpoch(), whole.nextOffset(), whole.lastEpoch()));
+            mirror.served(++turn);
+        } else {
+            mirror.next(null);
+        }
+        apply(
+                mirror,
+                new LeaderFetchResult.Records(point, data.highWatermark(), data.logStartOffset(), whole.records()),
+                sizeBytes);
+        return true;
+    }
+
+    /**
+     * Handles diverging logs. The local records were committed at the source, so they are truncated only if the source
+     * has become an independent cluster since they were written and this cluster is to follow it. A source that has
+     * lost records is reported instead.
+     */
+    private int diverge(MirrorFetchState mirror, FetchPoint point, FetchResponseData.EpochEndOffset parting) {
+        if (mirror.sourceEpoch() - point.lastFetchedEpoch() < MirrorDecisions.TERMS_APART / 2) {
+            mirror.partition().stalls(lost(mirror, parting.endOffset(), point));
+            mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+            return 0;
+        }
+        mirror.next(null);
+        apply(mirror, new LeaderFetchResult.Diverging(point, parting.epoch(), parting.endOffset()), 1);
+        return 0;
+    }
+
+    /** Handles an out-of-range offset: the source has either deleted the next records or lost some. */
+    private void outOfRange(MirrorFetchState mirror, FetchPoint point, long start, long end) {
+        mirror.asked(false);
+        if (start > point.fetchOffset()) {
+            apply(mirror, new LeaderFetchResult.OutOfRange(point, start, end), 1);
+            return;
+        }
+        mirror.partition()
+                .stalls(
+                        end < point.fetchOffset()
+                                ? lost(mirror, end, point)
+                                : ("%s has leader epoch %d here, which is unknown to the source at %s, so the logs have"
+                                                + " diverged. The local log is not truncated. Promote the topic to continue with its current"
+                                                + " records.")
+                                        .formatted(
+                                                mirror.partition().topicPartition(),
+                                                point.lastFetchedEpoch(),
+                                                link.address()));
+        mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+    }
+
+    private String lost(MirrorFetchState mirror, long end, FetchPoint point) {
+        return ("%s ends at offset %d at the source at %s and at %d here, so the source has lost records. The"
+                        + " local log is not truncated. Promote the topic to continue with its current records.")
+                .formatted(mirror.partition().topicPartition(), end, link.address(), point.fetchOffset());
+    }
+
+    private void apply(MirrorFetchState mirror, LeaderFetchResult answer, int sizeBytes) {
+        mirror.unapplied(sizeBytes);
+        mirror.partition()
+                .apply(
+                        answer,
+                        outcome -> stream.accept(() -> {
+                            mirror.unapplied(-sizeBytes);
+                            if (outcome instanceof Outcome.Refused<Boolean> refused) {
+                                mirror.partition()
+                                        .stalls(
+                                                ("Failed to append the records that the source at %s returned for %s at offset %d. They will"
+                                                                + " be fetched again: %s")
+                                                        .formatted(
+                                                                link.address(),
+                                                                mirror.partition()
+                                                                        .topicPartition(),
+                                                                answer.point().fetchOffset(),
+                                                                EmbeddedMessage.ended(refused.refusal()
+                                                                        .message())));
+                                mirror.restUntil(time.milliseconds() + TROUBLE_REST_MS);
+                            } else if (!((Outcome.Done<Boolean>) outcome).value()) {
+                                mirror.restUntil(0);
+                            }
+                        }));
+    }
+}

@@ -1,0 +1,40 @@
+package io.millrace.feature.queues.cli;
+
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExitCode;
+import io.vertx.core.json.JsonObject;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Cancels the redrive of a DLQ topic. */
+@Command(
+        name = "cancel",
+        description = "Cancel a running redrive. Records that were already redriven are not affected.")
+final class DeadLetterCancelCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private HttpOption http = new HttpOption();
+
+    @Parameters(paramLabel = "topic", description = "Name of the DLQ topic.")
+    private String topic = "";
+
+    DeadLetterCancelCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        JsonObject task = http.node().delete(HttpOption.path(topic, "/redrive"));
+        String state = task.getString("state");
+        console.say(
+                state.equals("none")
+                        ? "No redrive has been started for " + topic + "."
+                        : "The redrive of " + topic + " is " + state + ", with "
+                                + DisplayFormat.count(task.getLong("redriven"), "record") + " redriven.");
+        return ExitCode.OK;
+    }
+}

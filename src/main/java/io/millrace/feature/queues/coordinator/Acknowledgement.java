@@ -1,0 +1,32 @@
+package io.millrace.feature.queues.coordinator;
+
+/**
+ * A consumer's acknowledgment of a range of acquired records. Immutable.
+ *
+ * @param last the last offset, inclusive
+ * @param restMs the backoff before released records are redelivered; {@link #AS_CONFIGURED} for the group's backoff
+ * @param error a human-readable reason for a rejection, or empty if the consumer gave none
+ */
+public record Acknowledgement(long first, long last, Verdict verdict, long restMs, String error) {
+    /** Selects the group's configured backoff. */
+    public static final long AS_CONFIGURED = -1;
+
+    /** Creates an acknowledgment with only the fields that Kafka's protocol has. */
+    public Acknowledgement(long first, long last, Verdict verdict) {
+        this(first, last, verdict, AS_CONFIGURED, "");
+    }
+
+    /** The acknowledgment type. */
+    public enum Verdict {
+        /** There is no record at this offset. */
+        GAP,
+        /** The record was processed successfully. */
+        ACCEPT,
+        /** The record may be redelivered. */
+        RELEASE,
+        /** The record must not be redelivered. */
+        REJECT,
+        /** The record is still being processed, so its acquisition lock is renewed. */
+        RENEW
+    }
+}

@@ -1,0 +1,31 @@
+package io.millrace.feature.queues.coordinator;
+
+import java.util.List;
+
+/**
+ * A consumer's request to acquire records. Immutable.
+ *
+ * @param batches the batches read for it, in order, starting at {@link SharePartition#nextOffset}
+ * @param maxRecords the maximum number of records, which a whole batch may exceed
+ * @param exact whether batches are split to enforce {@code maxRecords} (KIP-1206)
+ * @param batchSize the record count after which a new range starts at the next batch boundary, so that records are
+ *     acknowledged in manageable chunks
+ */
+public record AcquireRequest(String memberId, List<Batch> batches, int maxRecords, boolean exact, int batchSize) {
+    public AcquireRequest {
+        batches = List.copyOf(batches);
+    }
+
+    /**
+     * The offset range of a record batch that was read, including any gap before it.
+     *
+     * @param last the last offset, inclusive
+     * @param hidden whether it is withheld from consumers because its transaction was aborted
+     * @param marker whether it holds only transaction markers, which consumers skip themselves
+     */
+    public record Batch(long first, long last, boolean hidden, boolean marker) {
+        public Batch(long first, long last, boolean hidden) {
+            this(first, last, hidden, false);
+        }
+    }
+}

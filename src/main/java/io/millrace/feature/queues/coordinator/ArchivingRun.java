@@ -1,0 +1,10 @@
+package io.millrace.feature.queues.coordinator;
+
+/**
+ * A range of failed records that are archived once they have been written to the DLQ. Immutable.
+ *
+ * @param last the last offset, inclusive
+ * @param deliveries the delivery count
+ * @param redrives how many times they have been redriven before
+ */
+public record ArchivingRun(long first, long last, int deliveries, DeliveryFailure why, int redrives) {}

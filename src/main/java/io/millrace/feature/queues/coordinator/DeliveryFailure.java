@@ -1,0 +1,21 @@
+package io.millrace.feature.queues.coordinator;
+
+/**
+ * The reason why a record is no longer delivered. Immutable.
+ *
+ * @param rejected true if a consumer rejected it, false if it reached the delivery limit
+ * @param memberId the member that last acquired it, or empty if unknown
+ * @param error the error that the member reported, or empty
+ */
+public record DeliveryFailure(boolean rejected, String memberId, String error) {
+    /** Longer errors are truncated to this length. */
+    public static final int MAX_ERROR_CHARS = 4_096;
+
+    public DeliveryFailure {
+        error = error.length() > MAX_ERROR_CHARS ? error.substring(0, MAX_ERROR_CHARS) : error;
+    }
+
+    DeliveryFailure withoutError() {
+        return new DeliveryFailure(rejected, memberId, "");
+    }
+}

@@ -1,0 +1,247 @@
+package io.millrace.feature.queues.coordinator;
+
+import io.millrace.common.Invariants;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.coordinator.Command;
+import io.millrace.coordinator.Coordinator;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.HeapShare;
+import io.millrace.coordinator.HeapSizes;
+import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.TimerKey;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The share coordinator for one partition of {@code __share_group_state}. Persists the delivery state of share groups,
+ * handles {@link ShareCommand}s from partition leaders, and fences stale leaders. Owned by the shard's worker.
+ */
+public final class ShareCoordinator implements Coordinator<ShareEvent> {
+    /** The part of {@code heap.shares.max.bytes} that is reserved for the sessions and records of existing share partitions. */
+    public static final int RESERVED_PERCENT = 50;
+
+    /** The size of a share partition without its group ID and runs. */
+    private static final int SHARE_BYTES = 240;
+
+    private static final int RUN_BYTES = 120;
+
+    private final int updatesPerSnapshot;
+    private final HeapShare heap;
+    private long heapBytes;
+    private final Map<ShareKey, StoredShare> shares = new LinkedHashMap<>();
+
+    /**
+     * Creates an empty state machine.
+     *
+     * @param updatesPerSnapshot the number of update records between two snapshots of a partition
+     */
+    public ShareCoordinator(int updatesPerSnapshot, CoordinatorHeap nodeHeap) {
+        this.heap = nodeHeap.open();
+        this.updatesPerSnapshot = updatesPerSnapshot;
+    }
+
+    @Override
+    public <R> Decision<ShareEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
+        if (command instanceof Checkpoint checkpoint) {
+            @SuppressWarnings("unchecked") // A Checkpoint always has this reply type.
+            ReplyToken<Checkpoint.Reply> to = (ReplyToken<Checkpoint.Reply>) replyTo;
+            return write(checkpoint, to, nowMs);
+        }
+        Invariants.check(command instanceof ShareCommand, "not a share group command: %s", command);
+        @SuppressWarnings("unchecked") // Every ShareCommand has this reply type.
+        ReplyToken<ShareState> to = (ReplyToken<ShareState>) replyTo;
+        DecisionBuilder<ShareEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        if (command instanceof ShareCommand.Initialize initialize) {
+            initialize(initialize, to, decisionBuilder);
+        } else if (command instanceof ShareCommand.Read read) {
+            read(read, to, decisionBuilder);
+        } else if (command instanceof ShareCommand.Write write) {
+            write(write, to, decisionBuilder);
+        } else if (command instanceof ShareCommand.Delete delete) {
+            delete(delete, to, decisionBuilder);
+        }
+        return decisionBuilder.decision();
+    }
+
+    private void initialize(
+            ShareCommand.Initialize command, ReplyToken<ShareState> to, DecisionBuilder<ShareEvent> decisionBuilder) {
+        Optional<StoredShare> known = find(command.key());
+        if (known.isPresent() && isOlder(command.stateEpoch(), known.get().stateEpoch())) {
+            decisionBuilder.refuse(
+                    to, Reason.FENCED_STATE_EPOCH, fenced(command.key(), command.stateEpoch(), known.get()));
+            return;
+        }
+        if (known.isPresent() && command.startOffset() == ShareState.UNSET) {
+            decisionBuilder.answer(
+                    to, known.get().state().withoutRuns()); // A duplicate request; keep the progress made since.
+            return;
+        }
+        if (known.isEmpty() && !heap.admits(CoordinatorHeap.Growth.NEW, heapBytes(command.key(), 0))) {
+            decisionBuilder.refuse(
+                    to,
+                    heap.reject(
+                            Reason.POLICY_VIOLATION,
+                            "create share partitions for group " + command.key().groupId()));
+            return;
+        }
+        ShareState state = new ShareState(
+                Math.max(0, command.stateEpoch()), ShareCommand.ANY_EPOCH, command.startOffset(), 0, List.of());
+        int number = known.map(share -> share.snapshotNumber() + 1).orElse(0);
+        decisionBuilder.emit(new ShareEvent.Snapshot(
+                command.key(), number, state, decisionBuilder.nowMs(), decisionBuilder.nowMs()));
+        decisionBuilder.answer(to, state);
+    }
+
+    private void read(
+            ShareCommand.Read command, ReplyToken<ShareState> to, DecisionBuilder<ShareEvent> decisionBuilder) {
+        Optional<StoredShare> share =
+                admit(command.key(), command.leaderEpoch(), ShareCommand.ANY_EPOCH, to, decisionBuilder);
+        share.ifPresent(known -> {
+            ShareState state = known.state();
+            if (command.leaderEpoch() > known.leaderEpoch()) {
+                decisionBuilder.emit(new ShareEvent.Update(
+                        command.key(),
+                        known.snapshotNumber(),
+                        command.leaderEpoch(),
+                        state.startOffset(),
+                        state.settledCount(),
+                        List.of()));
+            }
+            decisionBuilder.answer(to, state);
+        });
+    }
+
+    private void write(
+            ShareCommand.Write command, ReplyToken<ShareState> to, DecisionBuilder<ShareEvent> decisionBuilder) {
+        admit(command.key(), command.leaderEpoch(), command.stateEpoch(), to, decisionBuilder)
+                .ifPresent(share -> {
+                    decisionBuilder.emit(new ShareEvent.Update(
+                            command.key(),
+                            share.snapshotNumber(),
+                            command.leaderEpoch(),
+                            command.startOffset(),
+                            command.settledCount(),
+                            command.changes()));
+                    if (share.updatesSinceSnapshot() >= updatesPerSnapshot) {
+                        snapshot(command.key(), decisionBuilder);
+                    }
+                    decisionBuilder.answer(to, share.state().withoutRuns());
+                });
+    }
+
+    private Decision<ShareEvent> write(Checkpoint checkpoint, ReplyToken<Checkpoint.Reply> to, long nowMs) {
+        DecisionBuilder<ShareEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        List<ShareKey> due = shares.entrySet().stream()
+                .takeWhile(share -> share.getValue().checkpoint() != checkpoint.round())
+                .limit(checkpoint.limit() + 1L)
+                .map(Map.Entry::getKey)
+                .toList();
+        due.stream().limit(checkpoint.limit()).forEach(key -> {
+            snapshot(key, decisionBuilder);
+            // Moved to the end, so that the next slice does not scan what is written.
+            StoredShare written = Objects.requireNonNull(shares.remove(key));
+            written.writtenIn(checkpoint.round());
+            shares.put(key, written);
+        });
+        decisionBuilder.answer(to, new Checkpoint.Reply(due.size() > checkpoint.limit()));
+        return decisionBuilder.decision();
+    }
+
+    /** Writes the full state of a partition, so that its earlier records are no longer needed. */
+    private void snapshot(ShareKey key, DecisionBuilder<ShareEvent> decisionBuilder) {
+        find(key)
+                .ifPresent(share -> decisionBuilder.emit(new ShareEvent.Snapshot(
+                        key, share.snapshotNumber() + 1, share.state(), share.createdMs(), decisionBuilder.nowMs())));
+    }
+
+    private void delete(
+            ShareCommand.Delete command, ReplyToken<ShareState> to, DecisionBuilder<ShareEvent> decisionBuilder) {
+        if (find(command.key()).isPresent()) {
+            decisionBuilder.emit(new ShareEvent.Forgotten(command.key()));
+        }
+        decisionBuilder.answer(to, new ShareState(0, ShareCommand.ANY_EPOCH, ShareState.UNSET, 0, List.of()));
+    }
+
+    /** Returns the state if the sender may read or change it. Otherwise fails the command. */
+    private Optional<StoredShare> admit(
+            ShareKey key,
+            int leaderEpoch,
+            int stateEpoch,
+            ReplyToken<ShareState> to,
+            DecisionBuilder<ShareEvent> decisionBuilder) {
+        Optional<StoredShare> share = find(key);
+        if (share.isEmpty()) {
+            decisionBuilder.refuse(to, Reason.INVALID_REQUEST, "Share partition " + key + " is not initialized.");
+        } else if (isOlder(leaderEpoch, share.get().leaderEpoch())) {
+            decisionBuilder.refuse(
+                    to,
+                    Reason.FENCED_LEADER_EPOCH,
+                    "Leader epoch " + leaderEpoch + " for share partition " + key
+                            + " is fenced. The current leader epoch is "
+                            + share.get().leaderEpoch() + ".");
+            return Optional.empty();
+        } else if (isOlder(stateEpoch, share.get().stateEpoch())) {
+            decisionBuilder.refuse(to, Reason.FENCED_STATE_EPOCH, fenced(key, stateEpoch, share.get()));
+            return Optional.empty();
+        }
+        return share;
+    }
+
+    private static boolean isOlder(int epoch, int known) {
+        return epoch != ShareCommand.ANY_EPOCH && epoch < known;
+    }
+
+    private static String fenced(ShareKey key, int stateEpoch, StoredShare share) {
+        return "The start offset of share partition " + key + " was reset. The current state epoch is "
+                + share.stateEpoch() + ", but the request has " + stateEpoch + ".";
+    }
+
+    private Optional<StoredShare> find(ShareKey key) {
+        return Optional.ofNullable(shares.get(key));
+    }
+
+    @Override
+    public Decision<ShareEvent> fire(TimerKey timer, long nowMs) {
+        throw new IllegalStateException("unexpected timer in the share coordinator: " + timer);
+    }
+
+    @Override
+    public void apply(ShareEvent event) {
+        heapBytes -= heapBytes(event.key());
+        if (event instanceof ShareEvent.Snapshot snapshot) {
+            shares.put(snapshot.key(), new StoredShare(snapshot));
+        } else if (event instanceof ShareEvent.Update update) {
+            // An update without a preceding snapshot is a leftover from a log whose beginning was deleted.
+            find(update.key()).ifPresent(share -> share.update(update));
+        } else {
+            shares.remove(event.key());
+        }
+        heapBytes += heapBytes(event.key());
+        heap.resize(heapBytes);
+    }
+
+    private long heapBytes(ShareKey key) {
+        StoredShare share = shares.get(key);
+        return share == null ? 0 : heapBytes(key, share.runCount());
+    }
+
+    private static long heapBytes(ShareKey key, int runs) {
+        return SHARE_BYTES + HeapSizes.of(key.groupId()) + (long) runs * RUN_BYTES;
+    }
+
+    @Override
+    public void unloaded() {
+        heap.release();
+    }
+
+    @Override
+    public Decision<ShareEvent> loaded(long nowMs) {
+        heap.loaded();
+        return new DecisionBuilder<>(nowMs, this::apply).decision();
+    }
+}

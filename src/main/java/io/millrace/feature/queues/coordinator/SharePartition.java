@@ -1,0 +1,348 @@
+package io.millrace.feature.queues.coordinator;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * The acquisition and delivery state of the records of one share partition. Owned by the group's host on the partition
+ * leader.
+ *
+ * <p>All operations are synchronous and in memory. Changes that must be durable are collected for {@link #takeChanges},
+ * and a response that depends on them waits until they are persisted. If that fails, this instance is discarded and
+ * rebuilt from the persisted state; there is no rollback.
+ */
+public final class SharePartition {
+    /** Bounds memory use and the size of the state record when the partition is highly fragmented. */
+    static final int MAX_RUNS = 10_000;
+
+    private final ShareRecords records;
+    private ShareLimits limits;
+
+    /**
+     * Restores a partition from persisted state.
+     *
+     * @param stored the runs in write order; later ones override earlier ones
+     */
+    public SharePartition(ShareLimits limits, long startOffset, List<StoredRun> stored) {
+        this.limits = limits;
+        this.records = new ShareRecords(startOffset, stored, limits.maxDeliveries());
+    }
+
+    /** Creates a new partition whose start offset has yet to be persisted. */
+    public static SharePartition beginning(ShareLimits limits, long startOffset) {
+        SharePartition partition = new SharePartition(limits, startOffset, List.of());
+        partition.records.startIsNew();
+        return partition;
+    }
+
+    /** Sets new limits, which apply to subsequent deliveries. */
+    public void limit(ShareLimits changed) {
+        limits = changed;
+    }
+
+    /** Returns the first offset that is not completed. */
+    public long startOffset() {
+        return records.startOffset();
+    }
+
+    /** Returns the first offset that has never been delivered. */
+    public long endOffset() {
+        return records.endOffset();
+    }
+
+    /** Returns the next fetch offset, or empty while the limit on locks or runs is reached. */
+    public OptionalLong nextOffset() {
+        if (records.lockCount() >= limits.maxLocks()) {
+            return OptionalLong.empty();
+        }
+        for (Run<Delivery> run : records.runs().inOrder()) {
+            if (run.value().isFree()) {
+                return OptionalLong.of(run.first());
+            }
+        }
+        return records.runs().size() < MAX_RUNS ? OptionalLong.of(endOffset()) : OptionalLong.empty();
+    }
+
+    /** Acquires the available records among those read for a consumer. */
+    public List<AcquiredRun> acquire(AcquireRequest claim, long nowMs) {
+        return new Acquisition(this, claim, nowMs).run();
+    }
+
+    ShareLimits limits() {
+        return limits;
+    }
+
+    long lockCount() {
+        return records.lockCount();
+    }
+
+    /** Returns the available runs in a range, in order. Offsets from the end offset on form a separate run. */
+    List<Run<Delivery>> free(long first, long last) {
+        List<Run<Delivery>> free = new ArrayList<>();
+        for (Run<Delivery> run : records.within(first, last)) {
+            if (run.value().isFree()) {
+                free.add(run);
+            }
+        }
+        if (last >= endOffset()) {
+            free.add(new Run<>(endOffset(), last, Delivery.NEVER));
+        }
+        return free;
+    }
+
+    /** Locks an available run for a member. */
+    void lock(Run<Delivery> free, int deliveries, String memberId, long nowMs) {
+        records.lock(free, deliveries, memberId, nowMs + limits.lockMs());
+    }
+
+    /** Records that these offsets were delivered as one range. */
+    void delivered(AcquiredRun range) {
+        records.delivered(range.first(), range.last());
+    }
+
+    /** Archives available offsets that hold nothing to deliver. */
+    void hide(long first, long last) {
+        records.settle(first, last, RecordState.ARCHIVED, 0);
+        records.advance();
+    }
+
+    /** Applies a member's acknowledgments atomically. On error, none is applied. */
+    public Optional<OperationError> acknowledge(String memberId, List<Acknowledgement> said, long nowMs) {
+        for (Acknowledgement each : said) {
+            Optional<OperationError> refusal = admit(memberId, each);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
+        for (Acknowledgement each : said) {
+            for (Run<Delivery> run : records.within(each.first(), each.last())) {
+                judge(run, each, nowMs);
+            }
+        }
+        records.advance();
+        return Optional.empty();
+    }
+
+    private Optional<OperationError> admit(String memberId, Acknowledgement said) {
+        if (said.last() < startOffset()) {
+            return Optional.empty(); // Already completed, by retention or by another consumer.
+        }
+        if (said.last() >= endOffset()) {
+            return Optional.of(new OperationError(
+                    Reason.INVALID_REQUEST,
+                    "Offset " + said.last() + " was never delivered to this group. The share partition's end offset is "
+                            + endOffset() + "."));
+        }
+        for (Run<Delivery> run : records.within(said.first(), said.last())) {
+            if (!run.value().belongsTo(memberId)) {
+                return Optional.of(new OperationError(
+                        Reason.INVALID_RECORD_STATE,
+                        "Offset " + run.first() + " is not acquired by member " + memberId
+                                + ". Its acquisition lock may have expired."));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void judge(Run<Delivery> run, Acknowledgement said, long nowMs) {
+        Delivery delivery = run.value();
+        records.unlock(run);
+        switch (said.verdict()) {
+            case RENEW -> lock(run, delivery.count(), delivery.memberId(), nowMs);
+            case ACCEPT -> records.settle(run.first(), run.last(), RecordState.ACKNOWLEDGED, delivery.count());
+            case GAP -> records.settle(run.first(), run.last(), RecordState.ARCHIVED, delivery.count());
+            case REJECT -> giveUp(run, new DeliveryFailure(true, delivery.memberId(), said.error()));
+            case RELEASE -> {
+                boolean asConfigured = said.restMs() == Acknowledgement.AS_CONFIGURED;
+                long restMs = asConfigured ? limits.backoff().afterMs(delivery.count()) : said.restMs();
+                giveBack(run, nowMs + restMs, nowMs);
+            }
+        }
+    }
+
+    /** Makes a run available again at {@code dueMs}, unless it has reached the delivery limit. */
+    private void giveBack(Run<Delivery> run, long dueMs, long nowMs) {
+        Delivery delivery = run.value();
+        if (delivery.count() >= limits.maxDeliveries()) {
+            giveUp(run, new DeliveryFailure(false, delivery.memberId(), ""));
+            return;
+        }
+        records.giveBack(run, delivery.count(), dueMs > nowMs ? dueMs : 0);
+    }
+
+    private void giveUp(Run<Delivery> run, DeliveryFailure why) {
+        if (limits.deadLetters()) {
+            records.giveUp(run, why);
+        } else {
+            records.settle(
+                    run.first(), run.last(), RecordState.ARCHIVED, run.value().count());
+        }
+    }
+
+    /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
+    public Optional<ArchivingRun> givenUp() {
+        return records.givenUp();
+    }
+
+    /** Archives records that have been written to the DLQ or have nothing to write. */
+    public void archive(long first, long last) {
+        for (Run<Delivery> run : records.takeGivenUp(first, last)) {
+            records.settle(
+                    run.first(), run.last(), RecordState.ARCHIVED, run.value().count());
+        }
+        records.advance();
+    }
+
+    /** Gives records one more delivery attempt at {@code dueMs}, instead of writing them to the DLQ. */
+    public void spare(long first, long last, long dueMs) {
+        for (Run<Delivery> run : records.takeGivenUp(first, last)) {
+            records.giveBack(run, Math.min(run.value().count(), limits.maxDeliveries() - 1), dueMs);
+        }
+    }
+
+    /**
+     * Redrives a completed record, making it available with a delivery count of zero.
+     *
+     * @param times the number of redrives, including this one
+     * @return false if the record is not completed and therefore still pending
+     */
+    public boolean reopen(long offset, int times) {
+        boolean settled = offset < startOffset()
+                || records.within(offset, offset).stream()
+                        .anyMatch(run -> run.value().state().isTerminal());
+        if (settled) {
+            records.reopen(offset, offset, times);
+        }
+        return settled;
+    }
+
+    /** The number of ranges of records in the same state. Memory grows with it. */
+    public int runCount() {
+        return records.runs().size();
+    }
+
+    /** Returns whether the run limit is reached, so that no more gaps may be created. */
+    public boolean isFull() {
+        return records.runs().size() >= MAX_RUNS;
+    }
+
+    /** Completes an available record without a consumer. Returns false if the record is not available. */
+    public boolean settle(long offset, boolean accepted) {
+        records.extendTo(offset + 1);
+        boolean free = records.within(offset, offset).stream()
+                .anyMatch(run -> run.value().isFree());
+        if (free) {
+            RecordState state = accepted ? RecordState.ACKNOWLEDGED : RecordState.ARCHIVED;
+            records.settle(offset, offset, state, 0);
+            records.advance();
+        }
+        return free;
+    }
+
+    /** Releases all records of a member that has left. */
+    public void release(String memberId) {
+        giveBackWhere(delivery -> delivery.belongsTo(memberId));
+    }
+
+    /** Releases all acquired records and ends all backoffs. Returns the number of records affected. */
+    public long releaseAll() {
+        long released = 0;
+        for (Run<Delivery> run : records.runs().all()) {
+            if (run.value().isResting()) {
+                records.rested(run);
+                released += run.count();
+            }
+        }
+        released += records.lockCount();
+        giveBackWhere(delivery -> delivery.state() == RecordState.ACQUIRED);
+        return released;
+    }
+
+    /** Returns when the next lock or backoff expires, or empty if there is none. */
+    public OptionalLong nextTimeoutMs() {
+        OptionalLong lock = records.firstLockMs();
+        OptionalLong rest = records.firstRestMs();
+        return lock.isPresent() && rest.isPresent()
+                ? OptionalLong.of(Math.min(lock.getAsLong(), rest.getAsLong()))
+                : lock.isPresent() ? lock : rest;
+    }
+
+    /** Releases the records whose lock or backoff has expired. */
+    public void expire(long nowMs) {
+        if (isOver(records.firstLockMs(), nowMs)) {
+            giveBackWhere(delivery -> delivery.state() == RecordState.ACQUIRED && delivery.untilMs() <= nowMs);
+        }
+        if (isOver(records.firstRestMs(), nowMs)) {
+            for (Run<Delivery> run : records.runs().all()) {
+                if (run.value().isResting() && run.value().untilMs() <= nowMs) {
+                    records.rested(run);
+                }
+            }
+        }
+    }
+
+    private static boolean isOver(OptionalLong time, long nowMs) {
+        return time.isPresent() && time.getAsLong() <= nowMs;
+    }
+
+    private void giveBackWhere(Predicate<Delivery> which) {
+        for (Run<Delivery> run : records.runs().all()) {
+            if (which.test(run.value())) {
+                records.unlock(run);
+                giveBack(run, 0, 0);
+            }
+        }
+        records.advance();
+    }
+
+    /** Advances to the log start offset after retention has deleted records. */
+    public void logStartsAt(long offset) {
+        if (offset > startOffset()) {
+            records.cutBelow(offset);
+        }
+    }
+
+    /**
+     * Truncates to the log end offset. Records beyond it were lost with the previous leader, and their offsets will be
+     * reused.
+     */
+    public void logEndsAt(long offset) {
+        if (offset < endOffset()) {
+            records.cutFrom(offset);
+        }
+    }
+
+    /** Returns whether there are changes to persist. */
+    public boolean hasChanges() {
+        return records.hasChanges();
+    }
+
+    /**
+     * Returns and clears the changes to persist, in order. Together with {@link #startOffset}, they are the complete
+     * update.
+     */
+    public List<StoredRun> takeChanges() {
+        return records.takeChanges();
+    }
+
+    /** Returns the number of completed records after the start offset. */
+    public long settledCount() {
+        return records.settledCount();
+    }
+
+    /** Returns the current statistics. */
+    public SharePartitionStats census() {
+        return SharePartitionStats.of(records);
+    }
+
+    /** Returns all runs, for comparing two instances. */
+    OffsetRuns<Delivery> runs() {
+        return records.runs();
+    }
+}

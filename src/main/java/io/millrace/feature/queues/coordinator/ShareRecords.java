@@ -1,0 +1,269 @@
+package io.millrace.feature.queues.coordinator;
+
+import io.millrace.feature.queues.coordinator.OffsetRuns.Run;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The record states of one share partition, and the changes not yet persisted. Owned by its {@link SharePartition},
+ * which makes the decisions; this class only does the bookkeeping.
+ *
+ * <pre>
+ *        startOffset                                     endOffset
+ *             │ available, acquired, acknowledged, archived  │ never delivered
+ *  completed ─┴──────────────────────────────────────────────┴──────────────────────►
+ * </pre>
+ *
+ * <p>Invariant: the runs cover all offsets from start to end, and the first run is not terminal.
+ */
+final class ShareRecords {
+    private final OffsetRuns<Delivery> runs = new OffsetRuns<>();
+    private final ShareLocks locks = new ShareLocks();
+    private final ShareLocks rests = new ShareLocks();
+    private final DeliveryFailures deliveryFailures = new DeliveryFailures();
+    /** The redrive counts of records. Not persisted. */
+    private final OffsetRuns<Integer> redrives = new OffsetRuns<>();
+
+    private final List<StoredRun> changes = new ArrayList<>();
+    private long startOffset;
+    private long endOffset;
+    private long storedStartOffset;
+
+    /** Restores the persisted runs. Later ones override earlier ones. */
+    ShareRecords(long startOffset, List<StoredRun> stored, int maxDeliveries) {
+        this.startOffset = startOffset;
+        this.endOffset = startOffset;
+        this.storedStartOffset = startOffset;
+        for (StoredRun run : stored) {
+            if (run.last() >= startOffset) {
+                put(Math.max(run.first(), startOffset), run.last(), asStored(run));
+            }
+        }
+        fillGaps();
+        for (Run<Delivery> run : runs.inOrder()) {
+            if (run.value().state() == RecordState.ARCHIVING) {
+                boolean rejected = run.value().count() < maxDeliveries;
+                deliveryFailures.put(run.first(), run.last(), new DeliveryFailure(rejected, "", ""));
+            }
+        }
+        advance();
+    }
+
+    /**
+     * Delivery ranges are not persisted, so records that were released together are assumed to have been delivered
+     * together.
+     */
+    private static Delivery asStored(StoredRun run) {
+        return run.state() == RecordState.AVAILABLE && run.deliveries() > 0
+                ? Delivery.returned(run.deliveries(), 0, run.last() - run.first() + 1)
+                : Delivery.settled(run.state(), run.deliveries());
+    }
+
+    /** Records that were acquired when the previous leader stopped have no persisted state. */
+    private void fillGaps() {
+        long expected = startOffset;
+        for (Run<Delivery> run : runs.all()) {
+            if (run.first() > expected) {
+                runs.put(expected, run.first() - 1, Delivery.NEVER);
+            }
+            expected = run.last() + 1;
+        }
+    }
+
+    /** Marks the initial start offset as not yet persisted. */
+    void startIsNew() {
+        storedStartOffset = ShareState.UNSET;
+    }
+
+    long startOffset() {
+        return startOffset;
+    }
+
+    long endOffset() {
+        return endOffset;
+    }
+
+    OffsetRuns<Delivery> runs() {
+        return runs;
+    }
+
+    /** Returns the number of acquired records. */
+    long lockCount() {
+        return locks.count();
+    }
+
+    /** Returns a copy of the runs in a range, clipped to the start offset, in order. */
+    List<Run<Delivery>> within(long first, long last) {
+        return runs.within(Math.max(first, startOffset), last);
+    }
+
+    private void put(long first, long last, Delivery delivery) {
+        runs.put(first, last, delivery);
+        endOffset = Math.max(endOffset, last + 1);
+    }
+
+    /** Locks a run for a member. */
+    void lock(Run<Delivery> run, int deliveries, String memberId, long untilMs) {
+        put(run.first(), run.last(), run.value().to(memberId, deliveries, untilMs));
+        locks.add(untilMs, run.count());
+    }
+
+    /** Records that these offsets were delivered as one range, for those that are delivered for the first time. */
+    void delivered(long first, long last) {
+        for (Run<Delivery> run : runs.within(first, last)) {
+            if (run.value().together() == 0) {
+                runs.put(run.first(), run.last(), run.value().with(last - first + 1));
+            }
+        }
+    }
+
+    /** Drops the locks of a run. The caller must set its new state immediately. */
+    void unlock(Run<Delivery> run) {
+        locks.remove(run.value().untilMs(), run.count());
+    }
+
+    /** Sets the state of a range and queues the change for persistence. */
+    void settle(long first, long last, RecordState state, int deliveries) {
+        put(first, last, Delivery.settled(state, deliveries));
+        changes.add(new StoredRun(first, last, state, deliveries));
+    }
+
+    /** Makes a run available again, immediately or at {@code dueMs}. The due time is not persisted. */
+    void giveBack(Run<Delivery> run, int deliveries, long dueMs) {
+        put(
+                run.first(),
+                run.last(),
+                Delivery.returned(deliveries, dueMs, run.value().together()));
+        changes.add(new StoredRun(run.first(), run.last(), RecordState.AVAILABLE, deliveries));
+        if (dueMs > 0) {
+            rests.add(dueMs, run.count());
+        }
+    }
+
+    void rested(Run<Delivery> run) {
+        rests.remove(run.value().untilMs(), run.count());
+        Delivery delivery = run.value();
+        put(run.first(), run.last(), Delivery.returned(delivery.count(), 0, delivery.together()));
+    }
+
+    /** Marks a run to be archived once it has been written to the DLQ. */
+    void giveUp(Run<Delivery> run, DeliveryFailure why) {
+        settle(run.first(), run.last(), RecordState.ARCHIVING, run.value().count());
+        deliveryFailures.put(run.first(), run.last(), why);
+    }
+
+    /** Returns the first range that is waiting to be written to the DLQ. Its records share one failure reason. */
+    Optional<ArchivingRun> givenUp() {
+        return deliveryFailures.first().map(why -> {
+            Run<Delivery> run = runs.within(why.first(), why.last()).get(0);
+            long last = run.last();
+            int before = 0;
+            for (Run<Integer> known : redrives.within(run.first(), run.last())) {
+                boolean here = known.first() == run.first();
+                before = here ? known.value() : 0;
+                last = here ? known.last() : known.first() - 1;
+                break;
+            }
+            return new ArchivingRun(run.first(), last, run.value().count(), why.value(), before);
+        });
+    }
+
+    /** Resets a range to never delivered, even below the start offset, and records its redrive count. */
+    void reopen(long first, long last, int times) {
+        if (first < startOffset) {
+            settle(first, startOffset - 1, RecordState.ACKNOWLEDGED, 0);
+            startOffset = first;
+        }
+        settle(first, last, RecordState.AVAILABLE, 0);
+        redrives.put(first, last, times);
+    }
+
+    /** Extends the end offset, marking the new offsets as never delivered. */
+    void extendTo(long offset) {
+        if (offset > endOffset) {
+            put(endOffset, offset - 1, Delivery.NEVER);
+        }
+    }
+
+    /** Takes the runs in a range that are waiting for the DLQ. The caller must set their new state immediately. */
+    List<Run<Delivery>> takeGivenUp(long first, long last) {
+        deliveryFailures.remove(first, last);
+        return within(first, last).stream()
+                .filter(run -> run.value().state() == RecordState.ARCHIVING)
+                .toList();
+    }
+
+    /** Returns when the first lock expires. */
+    OptionalLong firstLockMs() {
+        return locks.firstMs();
+    }
+
+    /** Returns when the first backoff expires. */
+    OptionalLong firstRestMs() {
+        return rests.firstMs();
+    }
+
+    /** Advances the start offset past completed records. */
+    void advance() {
+        Optional<Run<Delivery>> first = runs.first();
+        while (first.isPresent() && first.get().value().state().isTerminal()) {
+            startOffset = first.get().last() + 1;
+            runs.removeBelow(startOffset);
+            first = runs.first();
+        }
+        redrives.removeBelow(startOffset);
+    }
+
+    private void stopClocks(long first, long last) {
+        for (Run<Delivery> run : runs.within(first, last)) {
+            if (run.value().state() == RecordState.ACQUIRED) {
+                unlock(run);
+            } else if (run.value().isResting()) {
+                rests.remove(run.value().untilMs(), run.count());
+            }
+        }
+    }
+
+    /** Drops the state from an offset on, because those offsets will be reused. */
+    void cutFrom(long offset) {
+        stopClocks(offset, endOffset - 1);
+        runs.remove(offset, endOffset - 1);
+        deliveryFailures.remove(offset, endOffset - 1);
+        changes.removeIf(change -> change.first() >= offset);
+        changes.add(new StoredRun(offset, endOffset - 1, RecordState.AVAILABLE, 0));
+        endOffset = offset;
+        startOffset = Math.min(startOffset, offset);
+    }
+
+    /** Drops the state below an offset. */
+    void cutBelow(long offset) {
+        stopClocks(startOffset, offset - 1);
+        runs.removeBelow(offset);
+        deliveryFailures.removeBelow(offset);
+        startOffset = offset;
+        endOffset = Math.max(endOffset, offset);
+        advance();
+    }
+
+    boolean hasChanges() {
+        return !changes.isEmpty() || startOffset != storedStartOffset;
+    }
+
+    List<StoredRun> takeChanges() {
+        List<StoredRun> taken =
+                changes.stream().filter(run -> run.last() >= startOffset).toList();
+        changes.clear();
+        storedStartOffset = startOffset;
+        return taken;
+    }
+
+    long settledCount() {
+        long count = 0;
+        for (Run<Delivery> run : runs.inOrder()) {
+            count += run.value().state().isTerminal() ? run.count() : 0;
+        }
+        return count;
+    }
+}

@@ -1,0 +1,123 @@
+package io.millrace.feature.queues.dlq;
+
+import io.millrace.log.record.Compression;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Builds DLQ records in batches that fit the DLQ topic's size limit. Not thread-safe. */
+final class DeadLetterBatchBuilder {
+    private static final int MAX_BATCH_BYTES = 512 << 10;
+    /** An upper bound on the record framing plus the DLQ headers, excluding the error text. */
+    private static final int OVERHEAD_BYTES = 1_000;
+
+    private final DeadLetterMetadata deadLetterMetadata;
+    private final boolean copies;
+    private final int maxBytes;
+    private final long nowMs;
+    private final List<ByteBuffer> done = new ArrayList<>();
+    private @Nullable RecordBatchBuilder open;
+    private long openBytes;
+    private int count;
+
+    /**
+     * Creates an empty builder.
+     *
+     * @param copies whether DLQ records include the key, value and headers of the source record
+     * @param maxBytes the DLQ topic's {@code max.message.bytes}
+     */
+    DeadLetterBatchBuilder(DeadLetterMetadata deadLetterMetadata, boolean copies, int maxBytes, long nowMs) {
+        this.deadLetterMetadata = deadLetterMetadata;
+        this.copies = copies;
+        this.maxBytes = maxBytes;
+        this.nowMs = nowMs;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Adds a DLQ record for the reader's current record. */
+    void add(RecordReader record, Compression compression) throws CorruptRecordException {
+        count++;
+        if (!copies) {
+            append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata));
+            return;
+        }
+        List<RecordHeader> own = record.headers();
+        long bytes = sizeBytes(record.key()) + sizeBytes(record.value());
+        for (RecordHeader header : own) {
+            bytes += 3L * header.key().length() + sizeBytes(header.value());
+        }
+        if (bytes + OVERHEAD_BYTES + 3L * deadLetterMetadata.error().length() > Math.min(maxBytes, MAX_BATCH_BYTES)) {
+            addLarge(record, compression, own);
+        } else {
+            append(compression, bytes, record.key(), record.value(), headers(own, record, deadLetterMetadata));
+        }
+    }
+
+    /**
+     * A record that fits its source topic when compressed may still be too large for the DLQ topic. Its DLQ record then
+     * only points to it.
+     */
+    private void addLarge(RecordReader record, Compression compression, List<RecordHeader> own)
+            throws CorruptRecordException {
+        close();
+        ByteBuffer alone = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL)
+                .append(nowMs, record.key(), record.value(), headers(own, record, deadLetterMetadata))
+                .build();
+        if (alone.remaining() <= maxBytes) {
+            done.add(alone);
+            return;
+        }
+        String error = "The record is too large for this topic (" + alone.remaining() + " bytes; max.message.bytes is "
+                + maxBytes + "). " + deadLetterMetadata.error();
+        append(compression, 0, null, null, headers(List.of(), record, deadLetterMetadata.withError(error.strip())));
+    }
+
+    private static List<RecordHeader> headers(
+            List<RecordHeader> own, RecordReader record, DeadLetterMetadata deadLetterMetadata) {
+        return DeadLetterHeaders.write(own, deadLetterMetadata, record.offset(), record.timestampMs());
+    }
+
+    private static long sizeBytes(@Nullable ByteBuffer field) {
+        return field == null ? 0 : field.remaining();
+    }
+
+    private void append(
+            Compression compression,
+            long bytes,
+            @Nullable ByteBuffer key,
+            @Nullable ByteBuffer value,
+            List<RecordHeader> headers) {
+        long withHeaders =
+                bytes + OVERHEAD_BYTES + 3L * deadLetterMetadata.error().length();
+        if (open != null && openBytes + withHeaders > Math.min(maxBytes, MAX_BATCH_BYTES)) {
+            close();
+        }
+        if (open == null) {
+            open = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL);
+        }
+        open.append(nowMs, key, value, headers);
+        openBytes += withHeaders;
+    }
+
+    private void close() {
+        if (open != null) {
+            done.add(open.build());
+            open = null;
+            openBytes = 0;
+        }
+    }
+
+    /** Returns all batches, in record order. */
+    List<ByteBuffer> end() {
+        close();
+        return done;
+    }
+}

@@ -1,0 +1,130 @@
+package io.millrace.feature.queues.dlq;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.log.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads and writes the headers of DLQ records: first the unchanged source headers, then Kafka's six, then Millrace's
+ * own. All added values are text. Stateless.
+ *
+ * <pre>
+ *  __dlq.errors.topic, .partition, .offset   the source record    dlq.reason      a machine-readable label
+ *  __dlq.errors.group                        the group ID         dlq.error       the consumer's error text
+ *  __dlq.errors.delivery.count               the delivery count   dlq.member      the last consumer
+ *  __dlq.errors.message                      a readable reason    dlq.timestamp   the source timestamp, in ms
+ *                                                                 dlq.redrives    the number of earlier redrives
+ * </pre>
+ */
+public final class DeadLetterHeaders {
+    private static final String TOPIC = "__dlq.errors.topic";
+    private static final String PARTITION = "__dlq.errors.partition";
+    private static final String OFFSET = "__dlq.errors.offset";
+    private static final String GROUP = "__dlq.errors.group";
+    private static final String DELIVERIES = "__dlq.errors.delivery.count";
+    private static final String MESSAGE = "__dlq.errors.message";
+    private static final String REASON = "dlq.reason";
+    private static final String ERROR = "dlq.error";
+    private static final String MEMBER = "dlq.member";
+    private static final String TIMESTAMP = "dlq.timestamp";
+    private static final String REDRIVES = "dlq.redrives";
+
+    private DeadLetterHeaders() {}
+
+    static List<RecordHeader> write(List<RecordHeader> own, DeadLetterMetadata of, long offset, long timestampMs) {
+        List<RecordHeader> headers = new ArrayList<>(own);
+        add(headers, TOPIC, of.source().topic());
+        add(headers, PARTITION, Integer.toString(of.source().partition()));
+        add(headers, OFFSET, Long.toString(offset));
+        add(headers, GROUP, of.groupId());
+        add(headers, DELIVERIES, Integer.toString(of.deliveries()));
+        add(headers, MESSAGE, of.reason().message());
+        add(headers, REASON, of.reason().label());
+        if (!of.error().isEmpty()) {
+            add(headers, ERROR, of.error());
+        }
+        if (!of.member().isEmpty()) {
+            add(headers, MEMBER, of.member());
+        }
+        add(headers, TIMESTAMP, Long.toString(timestampMs));
+        if (of.redrives() > 0) {
+            add(headers, REDRIVES, Integer.toString(of.redrives()));
+        }
+        return headers;
+    }
+
+    private static void add(List<RecordHeader> headers, String key, String value) {
+        headers.add(new RecordHeader(key, ByteBuffer.wrap(value.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /**
+     * The parsed headers of a DLQ record written by Millrace or Kafka. Immutable.
+     *
+     * @param own the headers of the source record
+     * @param timestampMs the source record's timestamp; -1 if absent
+     * @param reason empty in DLQ records written by Kafka
+     */
+    public record Letter(
+            List<RecordHeader> own,
+            TopicPartition source,
+            long offset,
+            String groupId,
+            int deliveries,
+            String message,
+            String reason,
+            String error,
+            String member,
+            long timestampMs,
+            int redrives) {}
+
+    /**
+     * Parses the headers, or returns empty if they are not those of a DLQ record. If the record was sent to a DLQ more
+     * than once, the latest headers apply.
+     */
+    public static Optional<Letter> read(List<RecordHeader> headers) {
+        int begin = headers.size() - 1;
+        while (begin >= 0 && !headers.get(begin).key().equals(TOPIC)) {
+            begin--;
+        }
+        if (begin < 0) {
+            return Optional.empty();
+        }
+        Map<String, String> said = new HashMap<>();
+        headers.subList(begin, headers.size()).forEach(header -> {
+            ByteBuffer value = header.value();
+            said.put(
+                    header.key(),
+                    value == null
+                            ? ""
+                            : StandardCharsets.UTF_8.decode(value.duplicate()).toString());
+        });
+        long partition = number(said, PARTITION, -1);
+        long offset = number(said, OFFSET, -1);
+        if (partition < 0 || offset < 0) {
+            return Optional.empty();
+        }
+        return Optional.of(new Letter(
+                List.copyOf(headers.subList(0, begin)),
+                new TopicPartition(said.getOrDefault(TOPIC, ""), (int) partition),
+                offset,
+                said.getOrDefault(GROUP, ""),
+                (int) number(said, DELIVERIES, 0),
+                said.getOrDefault(MESSAGE, ""),
+                said.getOrDefault(REASON, ""),
+                said.getOrDefault(ERROR, ""),
+                said.getOrDefault(MEMBER, ""),
+                number(said, TIMESTAMP, -1),
+                (int) number(said, REDRIVES, 0)));
+    }
+
+    private static long number(Map<String, String> said, String key, long otherwise) {
+        String text = said.getOrDefault(key, "");
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : otherwise;
+    }
+}

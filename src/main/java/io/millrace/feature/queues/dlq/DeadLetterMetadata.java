@@ -1,0 +1,24 @@
+package io.millrace.feature.queues.dlq;
+
+import io.millrace.common.TopicPartition;
+
+/**
+ * The failure metadata of records that a group sends to the DLQ for the same reason. Immutable.
+ *
+ * @param deliveries the delivery count; 0 if deliveries are not counted
+ * @param member the client and host that last acquired the records; empty if unknown
+ * @param error the error text from that client or an operator; may be empty
+ * @param redrives the number of earlier redrives
+ */
+public record DeadLetterMetadata(
+        String groupId,
+        TopicPartition source,
+        DeadLetterReason reason,
+        int deliveries,
+        String member,
+        String error,
+        int redrives) {
+    DeadLetterMetadata withError(String other) {
+        return new DeadLetterMetadata(groupId, source, reason, deliveries, member, other, redrives);
+    }
+}

@@ -1,0 +1,49 @@
+package io.millrace.feature.queues.dlq;
+
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+
+/** Per-group DLQ metrics, matching Kafka's. Thread-safe because the map and the counters are. */
+public final class DeadLetterMetrics implements MetricsSource {
+    /** Further groups are counted together under an empty name. */
+    private static final int MAX_GROUPS = 1_000;
+
+    private final Map<String, Meter> groups = new ConcurrentHashMap<>();
+
+    /** The counters of one group. Thread-safe. */
+    static final class Meter {
+        private final LongAdder letters = new LongAdder();
+        private final LongAdder requests = new LongAdder();
+        private final LongAdder failed = new LongAdder();
+
+        void produced(boolean written, int count) {
+            requests.increment();
+            (written ? letters : failed).add(written ? count : 1);
+        }
+    }
+
+    Meter of(String groupId) {
+        Meter known = groups.get(groupId);
+        String name = known != null || groups.size() < MAX_GROUPS ? groupId : "";
+        return groups.computeIfAbsent(name, id -> new Meter());
+    }
+
+    @Override
+    public void addTo(Exposition out) {
+        out.counter(
+                "kafka_server_sharegroupmetrics_deadletterqueuerecordcount_total",
+                "DLQ records written by this broker, by group");
+        groups.forEach((group, meter) -> out.sample(meter.letters.sum(), "group", group));
+        out.counter(
+                "kafka_server_sharegroupmetrics_deadletterqueuetotalproducerequests_total",
+                "DLQ produce requests, including failed requests, by group");
+        groups.forEach((group, meter) -> out.sample(meter.requests.sum(), "group", group));
+        out.counter(
+                "kafka_server_sharegroupmetrics_deadletterqueuefailedproducerequests_total",
+                "Failed DLQ produce requests, by group. Failed requests are retried");
+        groups.forEach((group, meter) -> out.sample(meter.failed.sum(), "group", group));
+    }
+}

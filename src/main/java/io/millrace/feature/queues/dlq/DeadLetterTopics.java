@@ -1,0 +1,92 @@
+package io.millrace.feature.queues.dlq;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.DeadLetterConfig;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.metadata.service.TopicService;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Resolves and validates the DLQ topics of groups. Thread-safe because it has no state of its own. */
+public final class DeadLetterTopics {
+    private static final String ENABLE = "errors.deadletterqueue.group.enable";
+
+    private final ClusterView cluster;
+    private final TopicService topics;
+    private final ConfigService configs;
+
+    public DeadLetterTopics(ClusterView cluster, TopicService topics, ConfigService configs) {
+        this.cluster = cluster;
+        this.topics = topics;
+        this.configs = configs;
+    }
+
+    /** Returns the group's DLQ topic, creating it if that is allowed. An error message says what to change. */
+    public Future<Outcome<TopicRegistration>> find(String groupId, DeadLetterConfig config) {
+        String name = config.topic();
+        if (!config.wanted()) {
+            return refused("Group " + groupId + " has no DLQ topic. Set errors.deadletterqueue.topic.name.");
+        }
+        if (!name.startsWith(config.namePrefix())) {
+            return refused("The name of DLQ topic " + name + " of group " + groupId + " must start with "
+                    + config.namePrefix() + " (errors.deadletterqueue.topic.name.prefix).");
+        }
+        Optional<TopicRegistration> known = cluster.image().topic(name);
+        if (known.isPresent()) {
+            return Future.succeededFuture(admit(known.get()));
+        }
+        if (!config.createsTopics()) {
+            return refused("DLQ topic " + name + " of group " + groupId
+                    + " does not exist. Create it with: millrace topic create " + name + " -c " + ENABLE + "=true");
+        }
+        CreateTopic creation = new CreateTopic(
+                name, CreateTopic.DEFAULT, CreateTopic.DEFAULT, Map.of(), List.of(ConfigOperation.set(ENABLE, "true")));
+        return topics.create(List.of(creation), false).map(outcomes -> made(name, outcomes.get(0)));
+    }
+
+    private Outcome<TopicRegistration> admit(TopicRegistration topic) {
+        return takesLetters(topic)
+                ? Outcome.done(topic)
+                : Outcome.refused(
+                        Reason.TOPIC_NOT_ALLOWED,
+                        "Topic " + topic.name() + " is not enabled as a DLQ. Enable it with: millrace topic alter "
+                                + topic.name() + " -c " + ENABLE + "=true");
+    }
+
+    /** Returns the group's DLQ config. */
+    public DeadLetterConfig configOf(String groupId) {
+        Map<String, String> own = cluster.image().dynamicConfigs().groups().getOrDefault(groupId, Map.of());
+        return GroupOverrides.of(configs.effective(), own).deadLetters();
+    }
+
+    /** Returns whether the topic is enabled as a DLQ. */
+    public boolean takesLetters(TopicRegistration topic) {
+        return configs.effective(topic).takesDeadLetters();
+    }
+
+    /** Handles the creation result. Another request may have created the topic first. */
+    private Outcome<TopicRegistration> made(String name, Outcome<TopicRegistration> outcome) {
+        boolean faster = outcome instanceof Outcome.Refused<TopicRegistration> refused
+                && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS;
+        Optional<TopicRegistration> known = cluster.image().topic(name);
+        return faster && known.isPresent() ? admit(known.get()) : outcome;
+    }
+
+    /** Returns the topic's maximum batch size. */
+    int maxBytes(TopicRegistration topic) {
+        return configs.effective(topic).maxMessageBytes();
+    }
+
+    private static Future<Outcome<TopicRegistration>> refused(String sentence) {
+        return Future.succeededFuture(new Outcome.Refused<>(new OperationError(Reason.TOPIC_NOT_ALLOWED, sentence)));
+    }
+}

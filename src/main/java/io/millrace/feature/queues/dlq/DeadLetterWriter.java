@@ -1,0 +1,116 @@
+package io.millrace.feature.queues.dlq;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.DeadLetterConfig;
+import io.millrace.log.record.Compression;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
+import io.millrace.partition.service.AppendCommand;
+import io.millrace.partition.service.AppendReply;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.LongPredicate;
+
+/** Writes DLQ records in the order of their source records. Thread-safe because only its metrics are mutable. */
+public final class DeadLetterWriter {
+    private static final short ACKS_ALL = -1;
+    private static final int TIMEOUT_MS = 30_000;
+
+    private final DeadLetterTopics topics;
+    private final Appends appends;
+    private final Clock clock;
+    private final DeadLetterMetrics meters;
+
+    /** Appends to partitions on whichever broker leads them. */
+    @FunctionalInterface
+    public interface Appends {
+        /** Returns one outcome per command, in the same order. */
+        Future<List<Outcome<AppendReply>>> append(List<AppendCommand> commands, short acks, int timeoutMs);
+    }
+
+    public DeadLetterWriter(DeadLetterTopics topics, Appends appends, Clock clock, DeadLetterMetrics meters) {
+        this.topics = topics;
+        this.appends = appends;
+        this.clock = clock;
+        this.meters = meters;
+    }
+
+    /**
+     * Writes a DLQ record for each selected source record. Some may have been written even if this returns an error, so
+     * a retry can create duplicates.
+     *
+     * @param batches the source batches as read from the log, ending with a complete batch
+     * @param which selects the offsets to send to the DLQ
+     * @return the number of DLQ records written; offsets without a record are skipped
+     */
+    public Future<Outcome<Integer>> write(
+            DeadLetterMetadata deadLetterMetadata, DeadLetterConfig config, ByteBuffer batches, LongPredicate which) {
+        return topics.find(deadLetterMetadata.groupId(), config)
+                .compose(found -> found instanceof Outcome.Done<TopicRegistration> topic
+                        ? write(deadLetterMetadata, config, topic.value(), batches, which)
+                        : Future.succeededFuture(found.map(topic -> 0)));
+    }
+
+    private Future<Outcome<Integer>> write(
+            DeadLetterMetadata deadLetterMetadata,
+            DeadLetterConfig config,
+            TopicRegistration topic,
+            ByteBuffer batches,
+            LongPredicate which) {
+        DeadLetterBatchBuilder letters = new DeadLetterBatchBuilder(
+                deadLetterMetadata, config.copiesRecords(), topics.maxBytes(topic), clock.nowMs());
+        try {
+            fill(letters, batches, which);
+        } catch (CorruptRecordException corrupt) {
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.CORRUPT_MESSAGE,
+                    "Failed to read " + deadLetterMetadata.source() + ": " + corrupt.getMessage()));
+        }
+        int partition =
+                deadLetterMetadata.source().partition() % topic.partitions().size();
+        List<AppendCommand> commands = letters.end().stream()
+                .map(batch -> new AppendCommand(topic.id(), topic.name(), partition, batch))
+                .toList();
+        if (commands.isEmpty()) {
+            return Future.succeededFuture(Outcome.done(0));
+        }
+        return appends.append(commands, ACKS_ALL, TIMEOUT_MS).map(outcomes -> {
+            Outcome<Integer> written = outcomes.stream()
+                    .filter(Outcome.Refused.class::isInstance)
+                    .findFirst()
+                    .orElse(outcomes.get(0))
+                    .map(reply -> letters.count());
+            meters.of(deadLetterMetadata.groupId()).produced(written instanceof Outcome.Done<Integer>, letters.count());
+            return written;
+        });
+    }
+
+    private static void fill(DeadLetterBatchBuilder letters, ByteBuffer batches, LongPredicate which)
+            throws CorruptRecordException {
+        RecordBatch batch = new RecordBatch();
+        for (int position = 0; batches.limit() - position >= RecordBatch.HEADER_BYTES; ) {
+            batch.wrap(batches, position);
+            int sizeBytes = batch.sizeBytes();
+            if (sizeBytes < RecordBatch.HEADER_BYTES || position + sizeBytes > batches.limit()) {
+                return;
+            }
+            if (!batch.isControl()) {
+                Compression compression =
+                        Compression.ofId(batch.compressionId()).orElse(Compression.NONE);
+                try (RecordReader record = RecordReader.open(batch)) {
+                    while (record.next()) {
+                        if (which.test(record.offset())) {
+                            letters.add(record, compression);
+                        }
+                    }
+                }
+            }
+            position += sizeBytes;
+        }
+    }
+}

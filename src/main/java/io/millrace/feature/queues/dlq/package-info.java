@@ -1,0 +1,9 @@
+/**
+ * Dead-letter queues (KIP-1191). Copies the records that a group fails to process to its DLQ topic, with the consumer
+ * and the failure reason. May use metadata, metadata.controller, common, common.config, common.metrics, log.record, partition.service and
+ * metadata.service.
+ */
+@NullMarked
+package io.millrace.feature.queues.dlq;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,117 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.feature.queues.coordinator.ShareBackoff;
+import io.millrace.feature.queues.coordinator.ShareCommand;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.feature.queues.coordinator.ShareLimits;
+import io.millrace.feature.queues.coordinator.SharePartition;
+import io.millrace.feature.queues.coordinator.ShareState;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.feature.queues.partition.ShareStateStore;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Tracks which DLQ records are resolved, in the state of a share group without members: redriven records are accepted
+ * and discarded records are rejected. The group's lag is therefore the number of unresolved records, also in Kafka's
+ * tools. Updates run sequentially on the broker that resolves records; any broker may read.
+ */
+final class DeadLetterLedger {
+    /** The share group that stores the state. */
+    static final String GROUP = "dlq.redrive";
+
+    private static final ShareLimits LIMITS = new ShareLimits(1_000, 5, 2_000, ShareBackoff.NONE);
+
+    private final ShareStateStore states;
+    private final LedgerGroup group;
+    private final Set<TopicId> begun = new HashSet<>();
+    private Future<?> last = Future.succeededFuture();
+
+    DeadLetterLedger(ShareStateStore states, LedgerGroup group) {
+        this.states = states;
+        this.group = group;
+    }
+
+    private static ShareKey key(TopicRegistration topic, int partition) {
+        return new ShareKey(GROUP, topic.id(), partition);
+    }
+
+    /** Returns a partition's stored state. Without any, all records are unresolved. */
+    Future<ResolvedDeadLetters> look(TopicRegistration topic, int partition) {
+        return read(topic, partition).map(ResolvedDeadLetters::new);
+    }
+
+    private Future<ShareState> read(TopicRegistration topic, int partition) {
+        return states.send(new ShareCommand.Read(key(topic, partition), ShareCommand.ANY_EPOCH))
+                .map(outcome -> {
+                    boolean unknown = outcome instanceof Outcome.Refused<ShareState> refused
+                            && refused.refusal().reason() == Reason.INVALID_REQUEST;
+                    return unknown ? new ShareState(0, -1, ShareState.UNSET, 0, List.of()) : Problems.valueOf(outcome);
+                });
+    }
+
+    /** Marks records as permanently resolved. */
+    Future<Void> settle(TopicRegistration topic, int partition, List<Long> offsets, long logStart, boolean redriven) {
+        Future<Void> next = last.transform(before -> begin(topic))
+                .compose(ready -> read(topic, partition))
+                .compose(state -> settle(topic, partition, state, offsets, logStart, redriven));
+        last = next;
+        return next;
+    }
+
+    private Future<Void> settle(
+            TopicRegistration topic,
+            int partition,
+            ShareState state,
+            List<Long> offsets,
+            long logStart,
+            boolean redriven) {
+        SharePartition letters = new SharePartition(LIMITS, Math.max(0, state.startOffset()), state.runs());
+        letters.logStartsAt(logStart);
+        for (long offset : offsets) {
+            if (letters.isFull()) {
+                throw new RequestRejectedException(
+                        ProblemCode.ILLEGAL_STATE,
+                        topic.name() + "-" + partition
+                                + " has too many unresolved DLQ records between resolved ones. Redrive or discard the"
+                                + " oldest records first.");
+            }
+            letters.settle(offset, redriven);
+        }
+        return states.send(new ShareCommand.Write(
+                        key(topic, partition),
+                        ShareCommand.ANY_EPOCH,
+                        ShareCommand.ANY_EPOCH,
+                        letters.startOffset(),
+                        letters.settledCount(),
+                        letters.takeChanges()))
+                .map(outcome -> {
+                    Problems.valueOf(outcome);
+                    return null;
+                });
+    }
+
+    /** Registers the group and initializes its state for a topic, each only once. */
+    private Future<Void> begin(TopicRegistration topic) {
+        if (begun.contains(topic.id())) {
+            return Future.succeededFuture();
+        }
+        List<Future<?>> kept = IntStream.range(0, topic.partitions().size())
+                .<Future<?>>mapToObj(partition ->
+                        states.send(new ShareCommand.Initialize(key(topic, partition), 0, ShareState.UNSET)))
+                .toList();
+        return Future.join(kept).compose(done -> group.share(topic)).map(done -> {
+            begun.add(topic.id());
+            return null;
+        });
+    }
+}

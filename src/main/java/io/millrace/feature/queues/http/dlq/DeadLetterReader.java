@@ -1,0 +1,135 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Clock;
+import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.Problems;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.records.FetchedRecordExtractor;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads DLQ records from the partition leaders in small chunks, and decompresses them on the worker that all searches
+ * share. Thread-safe because it has no state of its own.
+ */
+final class DeadLetterReader {
+    private static final int READ_BYTES = 256 << 10;
+    /** The size of one read, unless a single record is larger. Decompressed records can take much more memory. */
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private static final long MAX_REST_MS = 20;
+
+    private final RoutedReads reads;
+    private final RoutedOffsets offsets;
+    private final SchemaLookup schemas;
+    private final Vertx vertx;
+    private final Clock clock;
+    private final WorkerExecutor workers;
+
+    DeadLetterReader(
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            SchemaLookup schemas,
+            Vertx vertx,
+            Clock clock,
+            WorkerExecutor workers) {
+        this.reads = reads;
+        this.offsets = offsets;
+        this.schemas = schemas;
+        this.vertx = vertx;
+        this.clock = clock;
+        this.workers = workers;
+    }
+
+    /**
+     * Consecutive DLQ records of a partition. Immutable.
+     *
+     * @param next the next offset to read; unchanged at the end of the partition
+     */
+    record Chunk(List<DeadLetterRecord> letters, long next) {}
+
+    /** The offset range of a partition. Immutable. */
+    record Span(long first, long end) {}
+
+    Future<Span> span(TopicRegistration topic, int partition) {
+        PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition, -1);
+        Future<Long> first = offsets.find(place, new OffsetQuery.Earliest()).map(Problems::valueOf);
+        Future<Long> end = offsets.find(place, new OffsetQuery.Latest(FetchIsolation.HIGH_WATERMARK))
+                .map(Problems::valueOf);
+        return Future.all(first, end).map(found -> new Span(first.result(), end.result()));
+    }
+
+    /** Reads batches from an offset, up to a size limit. */
+    Future<InMemoryFetchResult> batches(TopicRegistration topic, int partition, long from) {
+        FetchCommand command = new FetchCommand(
+                FetchIsolation.HIGH_WATERMARK,
+                0,
+                READ_BYTES,
+                0,
+                List.of(new PartitionRead(topic.id(), topic.name(), partition, from, READ_BYTES, -1, -1)));
+        return reads.read(command).map(outcomes -> Problems.valueOf(outcomes.get(0)));
+    }
+
+    /** Creates a schema decoder for displaying or filtering records. Each reader needs its own. */
+    PayloadDecoder decoding(CallerPermissions callerPermissions) {
+        return new PayloadDecoder(SubjectAccess.seen(schemas, callerPermissions), JsonForm.PLAIN);
+    }
+
+    /** Reads the next chunk from an offset, skipping records that are not DLQ records. */
+    Future<Chunk> read(TopicRegistration topic, int partition, long from) {
+        return batches(topic, partition, from)
+                .compose(found -> aside(() -> {
+                    List<DeadLetterRecord> letters = new ArrayList<>();
+                    long[] bytes = {0};
+                    FetchedRecordExtractor unpacking = new FetchedRecordExtractor(topic.name(), partition, from, found);
+                    unpacking.forEach(record -> {
+                        if (bytes[0] >= CHUNK_BYTES) {
+                            return false;
+                        }
+                        bytes[0] += sizeBytes(record.key()) + sizeBytes(record.value());
+                        DeadLetterHeaders.read(record.headers())
+                                .ifPresent(says -> letters.add(new DeadLetterRecord(record, says)));
+                        return true;
+                    });
+                    return new Chunk(letters, unpacking.nextOffset());
+                }));
+    }
+
+    private static int sizeBytes(@Nullable ByteBuffer part) {
+        return part == null ? 0 : part.remaining();
+    }
+
+    /**
+     * Runs a task on the worker and then pauses for as long as it took, so that a long scan does not monopolize the
+     * CPU.
+     */
+    <T> Future<T> aside(Callable<T> work) {
+        long beganNanos = clock.nowNanos();
+        return workers.executeBlocking(work, false).compose(done -> {
+            long restMs = Math.min(MAX_REST_MS, (clock.nowNanos() - beganNanos) / 1_000_000);
+            return restMs == 0
+                    ? Future.succeededFuture(done)
+                    : vertx.timer(restMs, TimeUnit.MILLISECONDS).map(done);
+        });
+    }
+}

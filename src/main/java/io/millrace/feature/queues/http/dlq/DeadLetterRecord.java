@@ -1,0 +1,49 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.feature.queues.dlq.DeadLetterHeaders;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.http.records.OutgoingRecord;
+import io.millrace.log.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A DLQ record with its parsed headers. Immutable by convention: the buffers' positions and contents are never changed.
+ */
+record DeadLetterRecord(OutgoingRecord record, DeadLetterHeaders.Letter says) implements CandidateRecord {
+    @Override
+    public int partition() {
+        return record.partition();
+    }
+
+    @Override
+    public long offset() {
+        return record.offset();
+    }
+
+    @Override
+    public long timestampMs() {
+        return record.timestampMs();
+    }
+
+    @Override
+    public @Nullable ByteBuffer key() {
+        return record.key();
+    }
+
+    @Override
+    public @Nullable ByteBuffer value() {
+        return record.value();
+    }
+
+    @Override
+    public List<RecordHeader> headers() {
+        return record.headers();
+    }
+
+    /** Returns whether this holds only the location of the original record. */
+    boolean isPointer() {
+        return key() == null && value() == null && says.own().isEmpty();
+    }
+}

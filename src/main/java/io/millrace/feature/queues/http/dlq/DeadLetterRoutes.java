@@ -1,0 +1,100 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.common.Clock;
+import io.millrace.feature.queues.dlq.DeadLetterTopics;
+import io.millrace.feature.queues.dlq.DeadLetterWriter;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.RouteTable;
+import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.queues.partition.ShareStateStore;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+
+/** Assembles the DLQ routes. Confined to broker startup. */
+public final class DeadLetterRoutes {
+    private final DeadLetterViews views;
+    private final DeadLetterResource resource;
+    private final GroupDeadLetterResource ofGroups;
+
+    /**
+     * The dependencies of the routes. Immutable.
+     *
+     * @param clock the wall clock
+     * @param schemas used to decode the keys and values of DLQ records
+     * @param groups rejects commits if the broker's HTTP API is read-only
+     */
+    public record Ports(
+            Vertx vertx,
+            Clock clock,
+            WorkerExecutor workers,
+            HttpMemory memory,
+            ClusterView cluster,
+            DeadLetterTopics topics,
+            DeadLetterWriter letters,
+            GroupService groups,
+            ShareStateStore states,
+            CoordinatorLookup coordinators,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            RoutedShares shares,
+            SchemaLookup schemas,
+            RecordProducer producer,
+            ForwardedRequests forwarded,
+            ScatterGather nodes) {}
+
+    public DeadLetterRoutes(Ports ports) {
+        DeadLetterTopicLookup topics = new DeadLetterTopicLookup(ports.cluster(), ports.topics(), ports.nodes());
+        DeadLetterReader reads = new DeadLetterReader(
+                ports.reads(), ports.offsets(), ports.schemas(), ports.vertx(), ports.clock(), ports.workers());
+        DeadLetterScanRequests deadLetterScanRequests =
+                new DeadLetterScanRequests(ports.memory(), ports.clock()::monotonicMs);
+        DeadLetterLedger ledger = new DeadLetterLedger(
+                ports.states(),
+                new LedgerGroup(ports.groups(), ports.cluster(), ports.forwarded(), ports.coordinators()));
+        RedriveTasks tasks = new RedriveTasks(
+                ports.vertx(),
+                ports.clock()::nowMs,
+                ports.forwarded().nodeId(),
+                ports.cluster(),
+                ports.coordinators(),
+                new RedriveTaskStore(ports.groups(), ports.cluster()),
+                reads,
+                ledger,
+                new Redrive(ports.cluster(), ports.shares(), ports.producer()));
+        tasks.start();
+        this.views = new DeadLetterViews(ports.vertx(), topics, reads, ledger, deadLetterScanRequests);
+        this.ofGroups = new GroupDeadLetterResource(
+                topics,
+                ports.topics(),
+                ports.letters(),
+                reads,
+                ports.groups(),
+                ports.forwarded(),
+                ports.coordinators());
+        this.resource = new DeadLetterResource(
+                ports.vertx(),
+                ports.clock()::nowMs,
+                topics,
+                reads,
+                ledger,
+                tasks,
+                deadLetterScanRequests,
+                ports.forwarded(),
+                ports.coordinators());
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        views.addTo(routes);
+        resource.addTo(routes);
+        ofGroups.addTo(routes);
+    }
+}

@@ -1,0 +1,162 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.http.AsyncLoop;
+import io.millrace.http.decoding.DecodedRecord;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scans the selected records of a DLQ topic partition by partition, and delivers them in small chunks, so that memory
+ * use is constant. Confined to one context, except for the filter, which runs on a worker.
+ */
+final class DeadLetterScan {
+    private final DeadLetterReader reads;
+    private final DeadLetterLedger ledger;
+    private final TopicRegistration topic;
+    private final DeadLetterSelection choice;
+    private final long untilMs;
+    private final RecordFilter filter;
+    private final Asker asker;
+    private final PayloadDecoder payloads;
+    private boolean settledToo;
+    private long left;
+    private int partition;
+    private long offset;
+    /** The bounds of the current partition, or null until they are loaded. */
+    private @Nullable Bounds bounds;
+
+    private boolean complete;
+
+    /** A partition's offset range and resolved records. */
+    private record Bounds(DeadLetterReader.Span span, ResolvedDeadLetters settled) {}
+
+    /**
+     * Creates a scan that starts at the first record.
+     *
+     * @param untilMs later records are ignored, because they may be redriven records that failed again
+     */
+    DeadLetterScan(
+            DeadLetterReader reads,
+            DeadLetterLedger ledger,
+            TopicRegistration topic,
+            DeadLetterSelection choice,
+            RecordFilter filter,
+            long untilMs,
+            Asker asker) {
+        this.reads = reads;
+        this.ledger = ledger;
+        this.topic = topic;
+        this.choice = choice;
+        this.filter = filter;
+        this.untilMs = untilMs;
+        this.asker = asker;
+        this.payloads = reads.decoding(asker.rights());
+        this.left = choice.max();
+    }
+
+    /** Sets the starting partition and offset. */
+    DeadLetterScan from(int firstPartition, long firstOffset) {
+        partition = firstPartition;
+        offset = firstOffset;
+        return this;
+    }
+
+    /** Includes resolved records. */
+    DeadLetterScan withSettled() {
+        settledToo = true;
+        return this;
+    }
+
+    /** The selected records of one partition, and its log start offset. */
+    record Found(int partition, long logStart, ResolvedDeadLetters settled, List<DeadLetterRecord> letters) {}
+
+    /** The selected records of a chunk, and the offset after the last record examined. */
+    private record Meant(List<DeadLetterRecord> letters, long next) {}
+
+    /**
+     * Delivers records until none are left, the limit is reached, {@code take} returns false, or the caller stops
+     * waiting. Returns true if none are left.
+     */
+    Future<Boolean> walk(Function<Found, Future<Boolean>> take) {
+        return AsyncLoop.whileTrue(() -> step(take)).map(over -> complete);
+    }
+
+    /** Returns the partition in which the next scan resumes. */
+    int partition() {
+        return partition;
+    }
+
+    long offset() {
+        return offset;
+    }
+
+    private Future<Boolean> step(Function<Found, Future<Boolean>> take) {
+        complete = partition >= topic.partitions().size();
+        if (complete || left <= 0 || asker.isOver()) {
+            return Future.succeededFuture(false);
+        }
+        offset = choice.nextIn(partition, offset);
+        if (bounds == null && offset < Long.MAX_VALUE) {
+            return Future.all(reads.span(topic, partition), ledger.look(topic, partition))
+                    .map(found -> enter(new Bounds(found.resultAt(0), found.resultAt(1))));
+        }
+        if (bounds == null || offset >= bounds.span().end()) {
+            bounds = null;
+            partition++;
+            offset = 0;
+            return Future.succeededFuture(true);
+        }
+        return part(bounds, take);
+    }
+
+    private boolean enter(Bounds found) {
+        bounds = found;
+        long open = settledToo ? 0 : found.settled().startOffset();
+        offset = Math.max(offset, Math.max(found.span().first(), open));
+        return true;
+    }
+
+    private Future<Boolean> part(Bounds known, Function<Found, Future<Boolean>> take) {
+        long from = offset;
+        return reads.read(topic, partition, from)
+                .compose(chunk -> meant(chunk, known.settled()))
+                .compose(meant -> {
+                    left -= meant.letters().size();
+                    offset = meant.next() > from
+                            ? meant.next()
+                            : known.span().end(); // Otherwise there is nothing to read.
+                    return meant.letters().isEmpty()
+                            ? Future.succeededFuture(true)
+                            : take.apply(new Found(partition, known.span().first(), known.settled(), meant.letters()));
+                });
+    }
+
+    /** Payloads are decoded only if there is a filter. */
+    private Future<Meant> meant(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
+        return choice.filter().isEmpty()
+                ? Future.succeededFuture(choose(chunk, settled))
+                : payloads.fetchFor(chunk.letters()).compose(done -> reads.aside(() -> choose(chunk, settled)));
+    }
+
+    private Meant choose(DeadLetterReader.Chunk chunk, ResolvedDeadLetters settled) {
+        List<DeadLetterRecord> letters = new ArrayList<>();
+        for (DeadLetterRecord deadLetterRecord : chunk.letters()) {
+            if (letters.size() >= left) {
+                return new Meant(letters, deadLetterRecord.offset());
+            }
+            if (deadLetterRecord.timestampMs() <= untilMs
+                    && (settledToo || settled.isOpen(deadLetterRecord.offset()))
+                    && choice.wants(deadLetterRecord, new DecodedRecord(deadLetterRecord, payloads), filter)) {
+                letters.add(deadLetterRecord);
+            }
+        }
+        return new Meant(letters, chunk.next());
+    }
+}

@@ -1,0 +1,86 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.HttpMemory;
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * Tracks the requests that scan DLQ records. Each reserves memory, has a deadline, and is canceled when its connection
+ * closes. Thread-safe because the map is.
+ */
+final class DeadLetterScanRequests {
+    /** Memory for two chunks of a topic and their decoded records. */
+    private static final int LOOK_BYTES = 4 << 20;
+    /**
+     * The scan timeout, after which the result is marked incomplete. Shorter than the timeout of forwarded requests.
+     */
+    private static final long PATIENCE_MS = 20_000;
+
+    private final HttpMemory memory;
+    /** Monotonic time in milliseconds. */
+    private final LongSupplier clock;
+
+    private final Map<String, Asker> present = new ConcurrentHashMap<>();
+
+    DeadLetterScanRequests(HttpMemory memory, LongSupplier clock) {
+        this.memory = memory;
+        this.clock = clock;
+    }
+
+    /** A caller that waits for a scan to finish. Thread-safe. */
+    static final class Asker {
+        private final LongSupplier clock;
+        private final long untilMs;
+        private final CallerPermissions callerPermissions;
+        private volatile boolean gone;
+
+        private Asker(LongSupplier clock, long untilMs, CallerPermissions callerPermissions) {
+            this.callerPermissions = callerPermissions;
+            this.clock = clock;
+            this.untilMs = untilMs;
+        }
+
+        /** Returns a caller without a deadline, for background tasks. */
+        static Asker patient() {
+            return new Asker(() -> 0, 1, CallerPermissions.OF_NODE);
+        }
+
+        /** Returns the permissions with which records are decoded for display and filtering. */
+        CallerPermissions rights() {
+            return callerPermissions;
+        }
+
+        /** Returns whether the caller has disconnected or its deadline has passed. */
+        boolean isOver() {
+            return gone || clock.getAsLong() >= untilMs;
+        }
+    }
+
+    /** Wraps a handler so that it is given the waiting caller. */
+    ApiHandler waiting(BiFunction<ApiRequest, Asker, Future<ApiReply>> handler) {
+        return request -> {
+            Asker asker = new Asker(clock, clock.getAsLong() + PATIENCE_MS, request.rights());
+            String exchange = request.header(ApiRequest.EXCHANGE);
+            return memory.during(LOOK_BYTES, () -> {
+                present.put(exchange, asker);
+                return handler.apply(request, asker).onComplete(done -> present.remove(exchange, asker));
+            });
+        };
+    }
+
+    /** Cancels the scan of a request whose client has disconnected. */
+    Future<ApiReply> left(ApiRequest request) {
+        Asker asker = present.get(request.header(ApiRequest.EXCHANGE));
+        if (asker != null) {
+            asker.gone = true;
+        }
+        return Future.succeededFuture(ApiReply.noContent());
+    }
+}

@@ -1,0 +1,111 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.log.filter.FilterCompilation;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.filter.RecordFilter.Verdict;
+import io.millrace.log.filter.cel.CelFilters;
+import io.millrace.http.JsonFields;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.decoding.DecodedRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A selection of records in a DLQ topic. Immutable.
+ *
+ * @param chosen offsets by partition; empty to select all records that match the filter
+ * @param filter a CEL expression, or empty for none
+ * @param again whether to include records that were already redriven {@link #TOO_OFTEN} times
+ * @param max the maximum number of records
+ */
+record DeadLetterSelection(Map<Integer, TreeSet<Long>> chosen, String filter, boolean again, long max) {
+    /** A record that has returned to the DLQ this many times is likely to return again. */
+    static final int TOO_OFTEN = 3;
+
+    private static final int MAX_CHOSEN = 1_000;
+    /** A redrive task is stored as offset commit metadata, which is limited to 4,096 characters. */
+    private static final int MAX_FILTER_CHARS = 1_500;
+
+    static DeadLetterSelection read(JsonFields body) {
+        Map<Integer, TreeSet<Long>> chosen = new TreeMap<>();
+        if (body.has(RecordsAlias.STANDARD) && body.has(RecordsAlias.EARLIER)) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "Specify either \"records\" or its alias \"" + RecordsAlias.EARLIER + "\", not both.");
+        }
+        List<JsonFields> letters =
+                body.objects(body.has(RecordsAlias.STANDARD) ? RecordsAlias.STANDARD : RecordsAlias.EARLIER);
+        for (JsonFields letter : letters) {
+            chosen.computeIfAbsent(
+                            (int) letter.requiredNumber("partition", 0, Integer.MAX_VALUE),
+                            partition -> new TreeSet<>())
+                    .add(letter.requiredNumber("offset", 0, Long.MAX_VALUE));
+            letter.end();
+        }
+        String filter = body.text("filter").orElse("").strip();
+        boolean all = body.flag("all").orElse(false);
+        if ((letters.isEmpty() ? 0 : 1) + (filter.isEmpty() ? 0 : 1) + (all ? 1 : 0) != 1) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "Select the DLQ records with \"" + RecordsAlias.STANDARD + "\":[{\"partition\":0,\"offset\":7}],"
+                            + " \"filter\":\"headers['dlq.reason'] == 'rejected'\", or \"all\":true.");
+        }
+        if (filter.length() > MAX_FILTER_CHARS) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_FILTER,
+                    "The filter is " + filter.length() + " characters long. The maximum is " + MAX_FILTER_CHARS + ".");
+        }
+        if (letters.size() > MAX_CHOSEN) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE, "Select at most " + MAX_CHOSEN + " DLQ records, or use a filter.");
+        }
+        return new DeadLetterSelection(
+                chosen,
+                filter,
+                body.flag("again").orElse(!letters.isEmpty()),
+                body.number("max", 1, Long.MAX_VALUE).orElse(Long.MAX_VALUE));
+    }
+
+    boolean isChosen() {
+        return !chosen.isEmpty();
+    }
+
+    /**
+     * Returns the next offset from {@code from} on that may be selected, or a sentinel beyond all offsets if there is
+     * none.
+     */
+    long nextIn(int partition, long from) {
+        if (!isChosen()) {
+            return from;
+        }
+        Long next = chosen.getOrDefault(partition, new TreeSet<>()).ceiling(from);
+        return next == null ? Long.MAX_VALUE : next;
+    }
+
+    /** Compiles the filter, which is slow. An invalid filter is rejected with the location of the error. */
+    RecordFilter compiled() {
+        if (filter.isEmpty()) {
+            return RecordFilter.allOf(List.of());
+        }
+        FilterCompilation compilation = CelFilters.compile(filter);
+        if (compilation instanceof FilterCompilation.Faulty faulty) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_FILTER,
+                    "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
+                            + faulty.message());
+        }
+        return ((FilterCompilation.Compiled) compilation).filter();
+    }
+
+    /** Returns whether an unresolved record is selected. The filter sees the record as it is displayed. */
+    boolean wants(DeadLetterRecord deadLetterRecord, DecodedRecord shown, RecordFilter compiled) {
+        if (isChosen()) {
+            TreeSet<Long> offsets = chosen.get(deadLetterRecord.partition());
+            return offsets != null && offsets.contains(deadLetterRecord.offset());
+        }
+        return (again || deadLetterRecord.says().redrives() < TOO_OFTEN) && compiled.test(shown) == Verdict.ACCEPTED;
+    }
+}

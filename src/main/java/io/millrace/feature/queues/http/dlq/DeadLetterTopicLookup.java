@@ -1,0 +1,85 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.feature.queues.dlq.DeadLetterTopics;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.ScatterGather;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds DLQ topics and the groups that use them. Thread-safe because it has no state of its own. */
+final class DeadLetterTopicLookup {
+    private static final String TOPIC_NAME = "errors.deadletterqueue.topic.name";
+
+    private final ClusterView cluster;
+    private final DeadLetterTopics topics;
+    private final ScatterGather nodes;
+
+    DeadLetterTopicLookup(ClusterView cluster, DeadLetterTopics topics, ScatterGather nodes) {
+        this.cluster = cluster;
+        this.topics = topics;
+        this.nodes = nodes;
+    }
+
+    /** Returns all DLQ topics, sorted by name. */
+    List<TopicRegistration> all() {
+        return cluster.image().topicsById().values().stream()
+                .filter(topics::takesLetters)
+                .sorted(Comparator.comparing(TopicRegistration::name))
+                .toList();
+    }
+
+    TopicRegistration find(String name) {
+        TopicRegistration topic = requireThere(name);
+        if (!topics.takesLetters(topic)) {
+            throw new RequestRejectedException(
+                    ProblemCode.ILLEGAL_STATE,
+                    "Topic " + name + " is not a DLQ topic: errors.deadletterqueue.group.enable is false.");
+        }
+        return topic;
+    }
+
+    TopicRegistration requireThere(String name) {
+        return cluster.image()
+                .topic(name)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+    }
+
+    /** Returns the groups whose config names this DLQ topic. */
+    List<String> writers(String topic) {
+        return cluster.image().dynamicConfigs().groups().entrySet().stream()
+                .filter(group -> topic.equals(group.getValue().get(TOPIC_NAME)))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the groups with committed offsets in these topics, which would receive a redriven copy. */
+    Future<Map<String, JsonArray>> readers(Set<String> names) {
+        Map<String, JsonArray> readers = new HashMap<>();
+        Future<?> all = Future.succeededFuture();
+        for (String name : names) {
+            ApiRequest request =
+                    new ApiRequest(HttpMethod.GET, "/", Map.of("topic", name), Map.of(), Map.of(), Buffer.buffer());
+            all = all.compose(before -> nodes.ask("topic-groups", request)).map(answers -> {
+                JsonArray groups = new JsonArray();
+                answers.found().forEach(group -> groups.add(group.getString("group_id")));
+                readers.put(name, groups);
+                return null;
+            });
+        }
+        return all.map(readers);
+    }
+}

@@ -1,0 +1,153 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.feature.queues.dlq.DeadLetterReason;
+import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.records.IncomingRecord;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.feature.queues.partition.SharePartitionId;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Redrives DLQ records to their destination. A share group gets the original record redelivered in place; other
+ * consumers get a copy with the same key, value and headers. Thread-safe because it has no state of its own.
+ */
+final class Redrive {
+    private final ClusterView cluster;
+    private final RoutedShares shares;
+    private final RecordProducer producer;
+
+    Redrive(ClusterView cluster, RoutedShares shares, RecordProducer producer) {
+        this.cluster = cluster;
+        this.shares = shares;
+        this.producer = producer;
+    }
+
+    /** The result of redriving some records. Immutable. */
+    record Tally(List<DeadLetterRecord> redriven, List<String> failures) {}
+
+    /** Returns whether a record is redelivered in place to a share group. */
+    static boolean isInPlace(DeadLetterRecord deadLetterRecord, RedriveDestination to) {
+        boolean shared = !deadLetterRecord.says().reason().equals(DeadLetterReason.NACK.label());
+        return to.kind() == RedriveDestination.Kind.GROUP || (to.kind() == RedriveDestination.Kind.AUTO && shared);
+    }
+
+    /** Groups records by share group, source partition and redrive count. */
+    private record Batch(String groupId, TopicPartition source, int redrives) {}
+
+    Future<Tally> redrive(List<DeadLetterRecord> letters, RedriveDestination to) {
+        List<DeadLetterRecord> redriven = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        List<DeadLetterRecord> copied = new ArrayList<>();
+        Map<Batch, List<DeadLetterRecord>> inPlace = new LinkedHashMap<>();
+        for (DeadLetterRecord deadLetterRecord : letters) {
+            if (isInPlace(deadLetterRecord, to)) {
+                var says = deadLetterRecord.says();
+                inPlace.computeIfAbsent(
+                                new Batch(says.groupId(), says.source(), says.redrives()), b -> new ArrayList<>())
+                        .add(deadLetterRecord);
+            } else {
+                copied.add(deadLetterRecord);
+            }
+        }
+        List<Future<?>> reopened = new ArrayList<>();
+        inPlace.forEach((batch, some) -> reopened.add(reopen(batch, some, redriven, failures, copied)));
+        return Future.join(reopened)
+                .transform(done -> copy(copied, to, redriven, failures))
+                .map(done -> new Tally(redriven, failures));
+    }
+
+    /** A record that retention has deleted is restored from its DLQ copy. */
+    private Future<Void> reopen(
+            Batch batch,
+            List<DeadLetterRecord> letters,
+            List<DeadLetterRecord> redriven,
+            List<String> failures,
+            List<DeadLetterRecord> copied) {
+        Optional<TopicRegistration> topic = cluster.image().topic(batch.source().topic());
+        if (topic.isEmpty()) {
+            failures.add("Topic " + batch.source().topic() + " no longer exists.");
+            return Future.succeededFuture();
+        }
+        SharePartitionId place =
+                new SharePartitionId(topic.get().id(), batch.source().partition());
+        List<Long> offsets = letters.stream()
+                .map(deadLetterRecord -> deadLetterRecord.says().offset())
+                .toList();
+        return shares.reopen(batch.groupId(), place, offsets, batch.redrives() + 1)
+                .map(outcome -> {
+                    if (outcome instanceof Outcome.Done<Long> start) {
+                        letters.forEach(
+                                deadLetterRecord -> (deadLetterRecord.says().offset() >= start.value()
+                                                ? redriven
+                                                : copied)
+                                        .add(deadLetterRecord));
+                    } else {
+                        failures.add(((Outcome.Refused<Long>) outcome).refusal().message());
+                    }
+                    return null;
+                });
+    }
+
+    private Future<Void> copy(
+            List<DeadLetterRecord> letters,
+            RedriveDestination to,
+            List<DeadLetterRecord> redriven,
+            List<String> failures) {
+        Map<String, List<DeadLetterRecord>> byTopic = new LinkedHashMap<>();
+        for (DeadLetterRecord deadLetterRecord : letters) {
+            String target = to.kind() == RedriveDestination.Kind.TOPIC
+                    ? to.topic()
+                    : deadLetterRecord.says().source().topic();
+            if (deadLetterRecord.isPointer()) {
+                failures.add("The DLQ record at " + deadLetterRecord.partition() + ":" + deadLetterRecord.offset()
+                        + " does not contain the original record, so it can only be redriven to its group.");
+            } else {
+                byTopic.computeIfAbsent(target, name -> new ArrayList<>()).add(deadLetterRecord);
+            }
+        }
+        List<Future<?>> sent = new ArrayList<>();
+        byTopic.forEach((name, some) -> cluster.image()
+                .topic(name)
+                .ifPresentOrElse(
+                        topic -> sent.add(send(topic, some, to, redriven, failures)),
+                        () -> failures.add("Topic '" + name + "' does not exist.")));
+        return Future.join(sent).mapEmpty();
+    }
+
+    private Future<Void> send(
+            TopicRegistration topic,
+            List<DeadLetterRecord> letters,
+            RedriveDestination to,
+            List<DeadLetterRecord> redriven,
+            List<String> failures) {
+        boolean home = to.kind() != RedriveDestination.Kind.TOPIC;
+        List<IncomingRecord> records = letters.stream()
+                .map(deadLetterRecord -> new IncomingRecord(
+                        home ? Optional.of(deadLetterRecord.says().source().partition()) : Optional.empty(),
+                        IncomingRecord.NOW, // With its original timestamp, retention might delete it immediately.
+                        deadLetterRecord.key(),
+                        deadLetterRecord.value(),
+                        deadLetterRecord.says().own()))
+                .toList();
+        return producer.produce(topic, records).map(outcomes -> {
+            for (int index = 0; index < letters.size(); index++) {
+                if (outcomes.get(index) instanceof Outcome.Refused<Placed> refused) {
+                    failures.add(refused.refusal().message());
+                } else {
+                    redriven.add(letters.get(index));
+                }
+            }
+            return null;
+        });
+    }
+}

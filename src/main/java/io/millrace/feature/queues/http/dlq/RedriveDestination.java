@@ -1,0 +1,54 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.http.JsonFields;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import java.util.Locale;
+
+/**
+ * The destination of a redrive. Immutable.
+ *
+ * @param topic the target for {@link Kind#TOPIC}; otherwise empty
+ */
+record RedriveDestination(Kind kind, String topic) {
+    /** The kind of destination. */
+    enum Kind {
+        /** Redelivers in place for share groups, and appends a copy to the source topic for other groups. */
+        AUTO,
+        /** Redelivers the record to the share group that dead-lettered it. Other consumers are not affected. */
+        GROUP,
+        /** Appends a copy to the record's source partition. */
+        SOURCE,
+        /** Appends a copy to another topic. */
+        TOPIC;
+
+        String lowerName() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    static RedriveDestination read(JsonFields body) {
+        String to = body.text("to").orElse("auto");
+        String topic = body.text("topic").orElse("");
+        Kind kind = switch (to) {
+            case "auto" -> Kind.AUTO;
+            case "group" -> Kind.GROUP;
+            case "source" -> Kind.SOURCE;
+            case "topic" -> Kind.TOPIC;
+            default -> throw unknown(to);
+        };
+        if ((kind == Kind.TOPIC) == topic.isEmpty()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "The field 'topic' and \"to\":\"topic\" must be used together, as in"
+                            + " {\"to\":\"topic\",\"topic\":\"orders-again\"}.");
+        }
+        return new RedriveDestination(kind, topic);
+    }
+
+    private static RequestRejectedException unknown(String to) {
+        return new RequestRejectedException(
+                ProblemCode.UNPROCESSABLE,
+                "Invalid value '" + to + "' for the field 'to'. Valid values: auto, group, source, topic.");
+    }
+}

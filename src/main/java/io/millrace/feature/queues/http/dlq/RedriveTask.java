@@ -1,0 +1,109 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.http.JsonFields;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+
+/**
+ * The persistent state of a redrive by filter, from which any broker can resume it. Immutable.
+ *
+ * @param ratePerSecond the maximum number of records per second
+ * @param beganMs records written after this time are excluded
+ * @param state running, done, cancelled or failed
+ * @param message why the task failed, or what could not be redriven; empty if there was no error
+ */
+record RedriveTask(
+        String filter,
+        boolean again,
+        long max,
+        RedriveDestination to,
+        int ratePerSecond,
+        long beganMs,
+        long endedMs,
+        String state,
+        long redriven,
+        long failed,
+        String message) {
+    static final String RUNNING = "running";
+    private static final int MAX_MESSAGE_CHARS = 500;
+
+    RedriveTask {
+        message = message.length() > MAX_MESSAGE_CHARS ? message.substring(0, MAX_MESSAGE_CHARS) : message;
+    }
+
+    static RedriveTask begin(DeadLetterSelection choice, RedriveDestination to, int ratePerSecond, long nowMs) {
+        return new RedriveTask(
+                choice.filter(), choice.again(), choice.max(), to, ratePerSecond, nowMs, 0, RUNNING, 0, 0, "");
+    }
+
+    boolean isRunning() {
+        return state.equals(RUNNING);
+    }
+
+    /** Returns the remaining selection. Redriven records are resolved and are therefore not selected again. */
+    DeadLetterSelection choice() {
+        return new DeadLetterSelection(
+                Map.of(), filter, again, max == Long.MAX_VALUE ? max : Math.max(0, max - redriven));
+    }
+
+    RedriveTask progress(long more, long moreFailed, String trouble) {
+        return new RedriveTask(
+                filter,
+                again,
+                max,
+                to,
+                ratePerSecond,
+                beganMs,
+                endedMs,
+                state,
+                redriven + more,
+                failed + moreFailed,
+                trouble.isEmpty() ? message : trouble);
+    }
+
+    RedriveTask end(String how, String why, long nowMs) {
+        return new RedriveTask(
+                filter,
+                again,
+                max,
+                to,
+                ratePerSecond,
+                beganMs,
+                nowMs,
+                how,
+                redriven,
+                failed,
+                why.isEmpty() ? message : why);
+    }
+
+    JsonObject toJson() {
+        return new JsonObject()
+                .put("state", state)
+                .put("filter", filter)
+                .put("again", again)
+                .put("max", max == Long.MAX_VALUE ? null : max)
+                .put("to", to.kind().lowerName())
+                .put("topic", to.topic().isEmpty() ? null : to.topic())
+                .put("rate", ratePerSecond)
+                .put("began_ms", beganMs)
+                .put("ended_ms", endedMs == 0 ? null : endedMs)
+                .put("redriven", redriven)
+                .put("failed", failed)
+                .put("message", message);
+    }
+
+    static RedriveTask read(JsonObject json) {
+        return new RedriveTask(
+                json.getString("filter"),
+                json.getBoolean("again"),
+                json.getValue("max") == null ? Long.MAX_VALUE : json.getLong("max"),
+                RedriveDestination.read(JsonFields.read(json.toBuffer())),
+                json.getInteger("rate"),
+                json.getLong("began_ms"),
+                json.getValue("ended_ms") == null ? 0 : json.getLong("ended_ms"),
+                json.getString("state"),
+                json.getLong("redriven"),
+                json.getLong("failed"),
+                json.getString("message"));
+    }
+}

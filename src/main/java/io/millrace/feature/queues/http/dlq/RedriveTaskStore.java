@@ -1,0 +1,78 @@
+package io.millrace.feature.queues.http.dlq;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.OffsetCommit;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.coordinator.group.service.GroupService;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Stores each topic's latest redrive task as the metadata of a dummy offset commit. The task is thereby replicated and
+ * survives a broker failure without needing its own storage format. Thread-safe because it has no state of its own.
+ */
+final class RedriveTaskStore {
+    /** This group's coordinator runs the redrives. */
+    static final String GROUP = "dlq.redrive.tasks";
+
+    /** An offset beyond the end of any log, so that the group never appears to lag. */
+    private static final long NOWHERE = 1L << 60;
+
+    private final GroupService groups;
+    private final ClusterView cluster;
+
+    RedriveTaskStore(GroupService groups, ClusterView cluster) {
+        this.groups = groups;
+        this.cluster = cluster;
+    }
+
+    Future<Void> write(TopicRegistration topic, RedriveTask task) {
+        OffsetCommit.Position position = new OffsetCommit.Position(
+                topic.id(),
+                new TopicPartition(topic.name(), 0),
+                NOWHERE,
+                -1,
+                task.toJson().encode());
+        OffsetCommit commit =
+                new OffsetCommit(GROUP, "", Optional.empty(), -1, Optional.empty(), true, List.of(position));
+        return groups.submit(GROUP, commit).map(outcome -> {
+            Optional<OperationError> refusal =
+                    Problems.valueOf(outcome).positions().get(0).refusal();
+            refusal.ifPresent(why -> {
+                throw new RequestRejectedException(Problems.of(why));
+            });
+            return null;
+        });
+    }
+
+    /**
+     * Returns each topic's latest redrive task. Empty if there has been no redrive or another broker is the
+     * coordinator.
+     */
+    Future<Map<TopicRegistration, RedriveTask>> all() {
+        OffsetFetch fetch = new OffsetFetch(GROUP, Optional.empty(), -1, false, Optional.empty());
+        return groups.submit(GROUP, fetch).map(outcome -> {
+            Map<TopicRegistration, RedriveTask> tasks = new HashMap<>();
+            if (outcome instanceof Outcome.Done<OffsetFetch.Reply> done) {
+                done.value()
+                        .positions()
+                        .forEach(position -> cluster.image()
+                                .topic(position.partition().topic())
+                                .filter(topic -> !position.metadata().isEmpty())
+                                .ifPresent(topic ->
+                                        tasks.put(topic, RedriveTask.read(new JsonObject(position.metadata())))));
+            }
+            return tasks;
+        });
+    }
+}

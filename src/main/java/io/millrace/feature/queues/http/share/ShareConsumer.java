@@ -1,0 +1,285 @@
+package io.millrace.feature.queues.http.share;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.http.AsyncLoop;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.JsonFields;
+import io.millrace.http.PollDeadline;
+import io.millrace.http.PollSequencer;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.RoutedShares.Visited;
+import io.millrace.http.cluster.RoutedShares.VisitedPartition;
+import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.queues.partition.SessionlessShareRequest;
+import io.millrace.feature.queues.partition.ShareFetchParams;
+import io.millrace.feature.queues.partition.SharePartitionId;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The share consumer instance of an HTTP client. Owned by the hub's context. */
+final class ShareConsumer {
+    private static final Logger log = LoggerFactory.getLogger(ShareConsumer.class);
+
+    /**
+     * The fetch wait with several leaders. It is short because records from one leader wait for the others to respond.
+     */
+    private static final long TURN_OF_SEVERAL_MS = 100;
+
+    final String groupId;
+    final String name;
+    final ShareSettings settings;
+    final ShareMembership membership;
+    /** The config as the client sent it. */
+    private final JsonObject wanted;
+
+    private final RoutedShares shares;
+    private final RecordFormatConverter reading;
+    private final HttpMemory memory;
+    private final PollSequencer pollSequencer;
+    /** The partitions in which the group is known to have a start offset. */
+    private final Set<SharePartitionId> begun = new HashSet<>();
+
+    private boolean closed;
+    /** The permissions of the last caller to poll, with which records are decoded. */
+    private CallerPermissions lastReader = CallerPermissions.OF_NODE;
+
+    /** The principal that set the subscription, or empty if another broker received it. */
+    private String subscriber = "";
+
+    long lastUsedMs;
+    long nextHeartbeatMs;
+
+    ShareConsumer(
+            String groupId,
+            String name,
+            JsonObject wanted,
+            ShareMembership membership,
+            RoutedShares shares,
+            SchemaLookup schemas,
+            HttpMemory memory) {
+        this.groupId = groupId;
+        this.name = name;
+        this.wanted = wanted;
+        this.settings = ShareSettings.read(JsonFields.read(wanted.toBuffer()));
+        this.reading = new RecordFormatConverter(
+                schemas.seenBy(subject -> SubjectAccess.sees(lastReader, subject)), settings.format());
+        this.membership = membership;
+        this.shares = shares;
+        this.memory = memory;
+        this.pollSequencer = new PollSequencer(name);
+    }
+
+    /**
+     * Returns a snapshot from which another broker can restore this consumer. Acquired records are tracked by the
+     * leaders.
+     */
+    JsonObject note() {
+        return new JsonObject()
+                .put("type", ShareHub.TYPE)
+                .put("group", groupId)
+                .put("name", name)
+                .put("member", membership.memberId())
+                .put("settings", wanted)
+                .put("topics", new JsonArray(membership.topics()));
+    }
+
+    void subscribe(List<String> topics, CallerPermissions client) {
+        subscriber = client.caller().principal();
+        membership.subscribe(topics);
+    }
+
+    boolean subscribed() {
+        return !membership.topics().isEmpty();
+    }
+
+    boolean polling() {
+        return pollSequencer.isPolling();
+    }
+
+    /** Returns records, which remain acquired by this consumer until they are acknowledged or their locks expire. */
+    Future<AcquiredRecordArray> poll(String exchange, CallerPermissions reader, int maxBytes, PollDeadline clock) {
+        if (!subscribed()) {
+            throw new RequestRejectedException(
+                    ProblemCode.NOT_SUBSCRIBED, "Consumer '" + name + "' is not subscribed to any topics.");
+        }
+        reader.requireAnyToRead(membership.topics(), subscriber);
+        lastReader = reader;
+        Supplier<Future<AcquiredRecordArray>> read =
+                () -> pollOn(reader, maxBytes, clock).map(found -> {
+                    if (found.count() == 0) {
+                        reader.requireAllToRead(membership.topics(), subscriber);
+                    }
+                    return found;
+                });
+        return pollSequencer.poll(exchange, clock, read, found -> {
+            Map<SharePartitionId, List<Acknowledgement>> handedOver = found.handedOver();
+            return () -> giveBack(handedOver);
+        });
+    }
+
+    /** Immediately releases the records of a response that did not reach the client. */
+    void undelivered(String exchange) {
+        pollSequencer.undelivered(exchange);
+    }
+
+    private void giveBack(Map<SharePartitionId, List<Acknowledgement>> handedOver) {
+        if (!handedOver.isEmpty()) {
+            log.debug(
+                    "Released the records that were not delivered to share consumer '{}' of group '{}'", name, groupId);
+            visit(List.of(), handedOver, ShareFetchParams.NOTHING);
+        }
+    }
+
+    /** Partitions that the client may not read are left to other members. */
+    private Future<AcquiredRecordArray> pollOn(CallerPermissions reader, int maxBytes, PollDeadline clock) {
+        List<SharePartitionId> places = membership.places().stream()
+                .filter(place -> reader.mayRead(membership.topic(place)))
+                .toList();
+        if (places.isEmpty()) {
+            return clock.leftMs() <= 0 || closed
+                    ? Future.succeededFuture(new AcquiredRecordArray(settings.format(), reading))
+                    : clock.pause()
+                            .compose(later -> membership.heartbeat())
+                            .compose(told -> pollOn(reader, maxBytes, clock));
+        }
+        long beganMs = clock.leftMs();
+        long waitMs = shares.leaders(places) > 1 ? Math.min(TURN_OF_SEVERAL_MS, clock.turnMs()) : clock.turnMs();
+        ShareFetchParams wishes = RoutedShares.wishes((int) waitMs, maxBytes, settings.maxRecords());
+        return visit(places, Map.of(), wishes).compose(this::withSchemas).compose(visited -> {
+            AcquiredRecordArray found = unpack(visited.partitions());
+            boolean over = found.count() > 0 || clock.leftMs() <= 0 || closed;
+            Future<?> said = found.unseen().isEmpty()
+                    ? Future.succeededFuture()
+                    : visit(List.of(), found.unseen(), ShareFetchParams.NOTHING);
+            return said.compose(done -> {
+                if (found.count() == 0 && found.unreadable().isPresent()) {
+                    return Future.failedFuture(found.unreadable().get());
+                }
+                if (over) {
+                    return Future.succeededFuture(found);
+                }
+                boolean waited =
+                        beganMs - clock.leftMs() >= waitMs / 2; // Otherwise a partition is temporarily unreadable.
+                return (waited ? Future.<Void>succeededFuture() : clock.pause())
+                        .compose(later -> pollOn(reader, maxBytes, clock));
+            });
+        });
+    }
+
+    private Future<Visited> withSchemas(Visited visited) {
+        return settings.format().hasSchema()
+                ? reading.fetch(AcquiredRecordArray.missing(reading, visited.partitions()))
+                        .map(visited)
+                : Future.succeededFuture(visited);
+    }
+
+    private AcquiredRecordArray unpack(List<VisitedPartition> partitions) {
+        long bytes = 2
+                * partitions.stream()
+                        .mapToLong(partition -> partition.batches().remaining())
+                        .sum();
+        memory.hold(bytes); // The records are already acquired, whether or not memory is available.
+        try {
+            AcquiredRecordArray found = new AcquiredRecordArray(settings.format(), reading);
+            partitions.forEach(partition -> found.add(membership.topic(partition.place()), partition));
+            return found;
+        } finally {
+            memory.giveBack(bytes);
+        }
+    }
+
+    private Future<Visited> visit(
+            List<SharePartitionId> places, Map<SharePartitionId, List<Acknowledgement>> said, ShareFetchParams wishes) {
+        return shares.visit(
+                new SessionlessShareRequest(groupId, membership.memberId(), name + "@http", places, said), wishes);
+    }
+
+    /** Applies the client's acknowledgements. Fails with a message for each partition where that was not possible. */
+    Future<Integer> acknowledge(CallerPermissions reader, Map<SharePartitionId, List<Acknowledgement>> said) {
+        return visit(List.of(), said, ShareFetchParams.NOTHING).map(visited -> {
+            List<String> complaints = new ArrayList<>();
+            visited.acknowledged()
+                    .forEach((place, refusal) -> refusal.map(OperationError::message)
+                            .ifPresent(why ->
+                                    complaints.add(membership.topic(place) + "-" + place.partition() + ": " + why)));
+            if (!complaints.isEmpty()) {
+                boolean some = complaints.size() < said.size();
+                throw new RequestRejectedException(
+                        ProblemCode.ILLEGAL_STATE,
+                        String.join(" ", complaints)
+                                + (some ? " The acknowledgements for the other partitions were applied." : ""));
+            }
+            return visited.lockMs();
+        });
+    }
+
+    /** Sends a heartbeat, and initializes the start offsets of newly assigned partitions. */
+    Future<Void> heartbeat() {
+        return membership.heartbeat().compose(told -> beginInNew());
+    }
+
+    /** Waits for the first assignment, so that the group receives all records produced from now on. */
+    Future<Void> begin(PollDeadline clock) {
+        return AsyncLoop.whileTrue(() -> heartbeat()
+                .compose(told -> membership.awaitsPlaces() && clock.leftMs() > 0 && !closed
+                        ? clock.pause().map(true)
+                        : Future.succeededFuture(false)));
+    }
+
+    /**
+     * A group's start offset is set by its first fetch from a partition, so this fetches without waiting for a poll.
+     */
+    private Future<Void> beginInNew() {
+        List<SharePartitionId> places = membership.places();
+        begun.retainAll(new HashSet<>(places));
+        List<Future<?>> asked = new ArrayList<>();
+        for (SharePartitionId place : places) {
+            if (begun.add(place)) {
+                asked.add(shares.reopen(groupId, place, List.of(), 0).onComplete(answer -> {
+                    if (answer.failed() || answer.result() instanceof Outcome.Refused<Long>) {
+                        begun.remove(place); // The next heartbeat retries.
+                    }
+                }));
+            }
+        }
+        return Future.join(asked).transform(done -> Future.succeededFuture());
+    }
+
+    /**
+     * Gives up the partitions of an idle client, which may be gone, until it returns. Acquired records stay locked for
+     * the usual time.
+     */
+    Future<Void> rest() {
+        begun.clear();
+        return membership.joined() ? membership.leave() : Future.succeededFuture();
+    }
+
+    Future<Void> unsubscribe() {
+        shares.leave(groupId, membership.memberId(), membership.places());
+        return membership.leave().eventually(() -> {
+            membership.subscribe(List.of());
+            return Future.succeededFuture();
+        });
+    }
+
+    Future<Void> close() {
+        closed = true;
+        return unsubscribe();
+    }
+}

@@ -1,0 +1,276 @@
+package io.millrace.feature.queues.http.share;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.BodySchema;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.JsonFields;
+import io.millrace.http.MediaTypes;
+import io.millrace.http.PollDeadline;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
+import io.millrace.http.cluster.RoutedShares;
+import io.millrace.security.access.Operation;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hosts the HTTP share consumers on this broker and handles their requests. Owned by the context of the main consumer
+ * hub, which limits their number.
+ */
+public final class ShareHub {
+    /** The consumer type that clients specify. */
+    public static final String TYPE = "share";
+
+    /** The body of an acknowledgement request. */
+    public static final BodySchema ACKNOWLEDGEMENTS = AcknowledgementParser.BODY;
+
+    private static final Logger log = LoggerFactory.getLogger(ShareHub.class);
+    private static final int DEFAULT_MAX_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_TIMEOUT_MS = 60_000;
+    /** How long a subscription waits for its assignment. A new group gets one within a second. */
+    private static final long PATIENCE_MS = 5_000;
+
+    private final GroupService groups;
+    private final ClusterView cluster;
+    private final RoutedShares shares;
+    private final SchemaLookup schemas;
+    private final HttpMemory memory;
+    private final ToIntFunction<String> sessionMs;
+    private final LongFunction<PollDeadline> clocks;
+    private final Notes notes;
+    private final Map<Key, ShareConsumer> consumers = new HashMap<>();
+
+    private record Key(String groupId, String name) {}
+
+    /** The consumer snapshots that are replicated to every broker. */
+    public interface Notes {
+        void write(JsonObject note);
+
+        void forget(String groupId, String name);
+
+        Optional<JsonObject> find(String groupId, String name);
+    }
+
+    /**
+     * Creates an empty hub.
+     *
+     * @param sessionMs how long a consumer may be idle before its partitions are reassigned
+     * @param clocks creates the clock for a poll with the given timeout in milliseconds
+     */
+    public ShareHub(
+            GroupService groups,
+            ClusterView cluster,
+            RoutedShares shares,
+            SchemaLookup schemas,
+            HttpMemory memory,
+            ToIntFunction<String> sessionMs,
+            LongFunction<PollDeadline> clocks,
+            Notes notes) {
+        this.groups = groups;
+        this.cluster = cluster;
+        this.shares = shares;
+        this.schemas = schemas;
+        this.memory = memory;
+        this.sessionMs = sessionMs;
+        this.clocks = clocks;
+        this.notes = notes;
+    }
+
+    public int size() {
+        return consumers.size();
+    }
+
+    /** Returns whether the share consumer exists here or can be restored from another broker. */
+    public boolean has(String groupId, String name) {
+        return consumers.containsKey(new Key(groupId, name))
+                || notes.find(groupId, name)
+                        .filter(note -> TYPE.equals(note.getString("type")))
+                        .isPresent();
+    }
+
+    /** Creates a consumer and returns its name. */
+    public String create(String groupId, JsonObject settings, String memberId, long nowMs) {
+        String name =
+                ShareSettings.read(JsonFields.read(settings.toBuffer())).name().orElse("consumer-" + memberId);
+        ShareConsumer consumer = make(groupId, name, memberId, settings, nowMs);
+        notes.write(consumer.note());
+        return name;
+    }
+
+    private ShareConsumer make(String groupId, String name, String memberId, JsonObject settings, long nowMs) {
+        ShareMembership membership = new ShareMembership(groups, cluster, groupId, memberId, name);
+        ShareConsumer consumer = new ShareConsumer(groupId, name, settings, membership, shares, schemas, memory);
+        consumer.lastUsedMs = nowMs;
+        consumers.put(new Key(groupId, name), consumer);
+        return consumer;
+    }
+
+    private ShareConsumer find(ApiRequest request, long nowMs) {
+        String groupId = request.pathParameter("group");
+        String name = request.pathParameter("name");
+        ShareConsumer consumer = consumers.get(new Key(groupId, name));
+        if (consumer == null) {
+            consumer = notes.find(groupId, name)
+                    .map(note -> resumed(groupId, name, note, nowMs))
+                    .orElseThrow(() -> new RequestRejectedException(
+                            ProblemCode.CONSUMER_NOT_FOUND,
+                            "Consumer '" + name + "' does not exist in group '" + groupId + "'. Create it again."));
+        }
+        consumer.lastUsedMs = nowMs;
+        return consumer;
+    }
+
+    /**
+     * Restores a consumer from another broker. It is the same member, so the leaders still hold its acquired records.
+     */
+    private ShareConsumer resumed(String groupId, String name, JsonObject note, long nowMs) {
+        log.info("Resumed share consumer '{}' of group '{}' on this broker", name, groupId);
+        ShareConsumer consumer = make(groupId, name, note.getString("member"), note.getJsonObject("settings"), nowMs);
+        List<String> topics = new ArrayList<>();
+        note.getJsonArray("topics").forEach(topic -> topics.add((String) topic));
+        consumer.membership.subscribe(topics);
+        notes.write(consumer.note());
+        return consumer;
+    }
+
+    public Future<ApiReply> delete(ApiRequest request, long nowMs) {
+        return remove(find(request, nowMs)).map(done -> ApiReply.noContent());
+    }
+
+    private Future<Void> remove(ShareConsumer consumer) {
+        consumers.remove(new Key(consumer.groupId, consumer.name), consumer);
+        notes.forget(consumer.groupId, consumer.name);
+        return consumer.close();
+    }
+
+    /** Discards a consumer that has moved to another broker. */
+    public void elsewhere(String groupId, String name) {
+        consumers.remove(new Key(groupId, name));
+    }
+
+    /** Share groups subscribe by topic name only. */
+    public Future<ApiReply> subscribe(ApiRequest request, long nowMs) {
+        ShareConsumer consumer = find(request, nowMs);
+        JsonFields body = request.json();
+        List<String> topics = body.texts("topics");
+        if (body.text("topic_pattern").isPresent()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNPROCESSABLE,
+                    "Share consumers do not support pattern subscriptions. Subscribe to topics by name.");
+        }
+        body.end();
+        topics.forEach(topic -> request.rights().require(RoutePermission.onTopic(Operation.READ, topic)));
+        if (topics.isEmpty()) {
+            return unsubscribe(request, nowMs);
+        }
+        consumer.subscribe(topics, request.rights());
+        notes.write(consumer.note());
+        return consumer.begin(clocks.apply(PATIENCE_MS)).map(done -> ApiReply.noContent());
+    }
+
+    public Future<ApiReply> unsubscribe(ApiRequest request, long nowMs) {
+        ShareConsumer consumer = find(request, nowMs);
+        return consumer.unsubscribe().map(done -> {
+            notes.write(consumer.note());
+            return ApiReply.noContent();
+        });
+    }
+
+    public Future<ApiReply> subscription(ApiRequest request, long nowMs) {
+        ShareMembership membership = find(request, nowMs).membership;
+        Map<String, JsonArray> byTopic = new HashMap<>();
+        membership.places().stream()
+                .filter(place -> request.rights().seeTopic(membership.topic(place)))
+                .forEach(place -> byTopic.computeIfAbsent(membership.topic(place), topic -> new JsonArray())
+                        .add(place.partition()));
+        JsonArray partitions = new JsonArray();
+        byTopic.forEach((topic, numbers) -> partitions.add(new JsonObject().put(topic, numbers)));
+        return reply(new JsonObject()
+                .put(
+                        "topics",
+                        new JsonArray(membership.topics().stream()
+                                .filter(request.rights()::seeTopic)
+                                .toList()))
+                .put("partitions", partitions));
+    }
+
+    /** Returns records with their delivery counts. The client must acknowledge them. */
+    public Future<ApiReply> records(ApiRequest request, long nowMs) {
+        ShareConsumer consumer = find(request, nowMs);
+        int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
+        long timeoutMs = request.queryNumber(
+                "timeout", Math.min(MAX_TIMEOUT_MS, consumer.settings.requestTimeoutMs()), 0, MAX_TIMEOUT_MS);
+        return consumer.poll(request.header(ApiRequest.EXCHANGE), request.rights(), maxBytes, clocks.apply(timeoutMs))
+                .map(found -> ApiReply.of(200, consumer.settings.format().mediaType(), found.end()));
+    }
+
+    /** Handles a poll response that did not reach the client. */
+    public Future<ApiReply> undelivered(ApiRequest request, long nowMs) {
+        find(request, nowMs).undelivered(request.header(ApiRequest.EXCHANGE));
+        return Future.succeededFuture(ApiReply.noContent());
+    }
+
+    public Future<ApiReply> acknowledge(ApiRequest request, long nowMs) {
+        ShareConsumer consumer = find(request, nowMs);
+        return consumer.acknowledge(
+                        request.rights(), AcknowledgementParser.read(request.json(), cluster, request.rights()))
+                .compose(lockMs -> reply(new JsonObject().put("lock_ms", lockMs)));
+    }
+
+    /** Sends the consumers' heartbeats, and closes those idle since the given time. */
+    public void check(long nowMs, long idleSinceMs) {
+        for (ShareConsumer consumer : List.copyOf(consumers.values())) {
+            if (!consumer.polling() && consumer.lastUsedMs < idleSinceMs) {
+                log.info("Closed idle share consumer '{}' of group '{}'", consumer.name, consumer.groupId);
+                remove(consumer).onFailure(failure -> gone(consumer, failure));
+            } else if (!consumer.polling() && nowMs - consumer.lastUsedMs > sessionMs.applyAsInt(consumer.groupId)) {
+                consumer.rest().onFailure(failure -> gone(consumer, failure));
+            } else if (consumer.subscribed() && nowMs >= consumer.nextHeartbeatMs) {
+                consumer.nextHeartbeatMs = nowMs + consumer.membership.intervalMs();
+                consumer.heartbeat().onFailure(failure -> gone(consumer, failure));
+            }
+        }
+    }
+
+    /** When the coordinator moves, the group's consumers move with it. */
+    private void gone(ShareConsumer consumer, Throwable failure) {
+        log.info(
+                "Share consumer '{}' of group '{}' failed to communicate with the group coordinator: {}",
+                consumer.name,
+                consumer.groupId,
+                failure.getMessage());
+        if (failure instanceof RequestRejectedException refused
+                && refused.problem().code() == ProblemCode.NO_COORDINATOR) {
+            consumers.remove(new Key(consumer.groupId, consumer.name), consumer);
+        }
+    }
+
+    private static Future<ApiReply> reply(JsonObject body) {
+        return Future.succeededFuture(ApiReply.of(200, MediaTypes.KAFKA_V2, body.toBuffer()));
+    }
+
+    /** Rejects an operation that requires consumer positions. */
+    public static Future<ApiReply> noPositions(ApiRequest request) {
+        throw new RequestRejectedException(
+                ProblemCode.ILLEGAL_STATE,
+                "Consumer '" + request.pathParameter("name")
+                        + "' is a share consumer and does not track offsets. Acknowledge its records with POST"
+                        + " …/acknowledgements.");
+    }
+}

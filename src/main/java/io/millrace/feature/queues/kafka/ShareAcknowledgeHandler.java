@@ -1,0 +1,135 @@
+package io.millrace.feature.queues.kafka;
+
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.TopicIds;
+import io.millrace.kafka.api.data.CurrentLeaders;
+import io.millrace.metadata.ClusterView;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.partition.SharePartitionId;
+import io.millrace.feature.queues.partition.ShareReply;
+import io.millrace.feature.queues.partition.ShareRequest;
+import io.millrace.feature.queues.partition.ShareService;
+import io.vertx.core.Future;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgePartition;
+import org.apache.kafka.common.message.ShareAcknowledgeRequestData.AcknowledgeTopic;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.NodeEndpoint;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.PartitionData;
+import org.apache.kafka.common.message.ShareAcknowledgeResponseData.ShareAcknowledgeTopicResponse;
+import org.apache.kafka.common.protocol.Errors;
+
+/** ShareAcknowledge (key 79), versions 1-2 (KIP-932): acknowledges records; v2 renews locks (KIP-1222). */
+final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeRequestData, ShareAcknowledgeResponseData> {
+    private static final int RENEW_SINCE = 2;
+
+    private final ShareService shares;
+    private final ClusterView cluster;
+
+    ShareAcknowledgeHandler(ShareService shares, ClusterView cluster) {
+        this.shares = shares;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public Future<ShareAcknowledgeResponseData> handle(RequestContext context, ShareAcknowledgeRequestData request) {
+        if (request.groupId() == null
+                || request.groupId().isEmpty()
+                || request.memberId() == null
+                || request.memberId().isEmpty()) {
+            return Future.succeededFuture(refused(new OperationError(
+                    OperationError.Reason.INVALID_REQUEST, "The group ID and the member ID must not be empty.")));
+        }
+        Map<SharePartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
+        ShareRequest command = command(context, request, answers);
+        return shares.acknowledge(command).map(outcome -> {
+            if (outcome instanceof Outcome.Refused<ShareReply> refused) {
+                return refused(refused.refusal());
+            }
+            ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
+            answers.putAll(reply.acknowledged());
+            return answer(context, reply.lockMs(), answers);
+        });
+    }
+
+    private static ShareRequest command(
+            RequestContext context,
+            ShareAcknowledgeRequestData request,
+            Map<SharePartitionId, Optional<OperationError>> malformed) {
+        Map<SharePartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
+        for (AcknowledgeTopic topic : request.topics()) {
+            for (AcknowledgePartition partition : topic.partitions()) {
+                SharePartitionId place = new SharePartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                AcknowledgementBatches batches =
+                        new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
+                partition
+                        .acknowledgementBatches()
+                        .forEach(batch ->
+                                batches.add(batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
+                if (batches.all() instanceof Outcome.Done<List<Acknowledgement>> said) {
+                    acknowledgements.put(place, said.value());
+                } else if (batches.all() instanceof Outcome.Refused<List<Acknowledgement>> refused) {
+                    malformed.put(place, Optional.of(refused.refusal()));
+                }
+            }
+        }
+        return new ShareRequest(
+                request.groupId(),
+                request.memberId(),
+                context.caller(),
+                context.clientId() + "@" + context.clientHost(),
+                context.clientAddress(),
+                request.shareSessionEpoch(),
+                List.of(),
+                List.of(),
+                acknowledgements);
+    }
+
+    private static ShareAcknowledgeResponseData refused(OperationError operationError) {
+        return new ShareAcknowledgeResponseData()
+                .setErrorCode(ErrorCodes.of(operationError.reason()).code())
+                .setErrorMessage(operationError.message());
+    }
+
+    private ShareAcknowledgeResponseData answer(
+            RequestContext context, int lockMs, Map<SharePartitionId, Optional<OperationError>> answers) {
+        ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData().setAcquisitionLockTimeoutMs(lockMs);
+        CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
+        answers.forEach((place, refusal) -> {
+            Uuid topicId = TopicIds.wire(place.topicId());
+            PartitionData partition = new PartitionData().setPartitionIndex(place.partition());
+            refusal.ifPresent(why ->
+                    partition.setErrorCode(ErrorCodes.of(why.reason()).code()).setErrorMessage(why.message()));
+            if (partition.errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code()) {
+                leaders.of(topicId, "", place.partition())
+                        .ifPresent(known -> partition
+                                .currentLeader()
+                                .setLeaderId(known.leader())
+                                .setLeaderEpoch(known.leaderEpoch()));
+            }
+            ShareAcknowledgeTopicResponse topic = response.responses().find(topicId);
+            if (topic == null) {
+                topic = new ShareAcknowledgeTopicResponse().setTopicId(topicId);
+                response.responses().add(topic);
+            }
+            topic.partitions().add(partition);
+        });
+        leaders.endpoints()
+                .forEach(leader -> response.nodeEndpoints()
+                        .add(new NodeEndpoint()
+                                .setNodeId(leader.nodeId())
+                                .setHost(leader.host())
+                                .setPort(leader.port())
+                                .setRack(leader.rack().orElse(null))));
+        return response;
+    }
+}

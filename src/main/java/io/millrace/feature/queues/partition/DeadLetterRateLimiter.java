@@ -1,0 +1,36 @@
+package io.millrace.feature.queues.partition;
+
+/**
+ * Limits the number of records that a share group sends to the DLQ per minute, so that an outage of a downstream
+ * dependency does not move all records to the DLQ. Owned by the group's {@link HostedShareGroup}.
+ */
+final class DeadLetterRateLimiter {
+    static final long WINDOW_MS = 60_000;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private long beganMs = NEVER;
+    private long heldMs = NEVER;
+    private long count;
+
+    /**
+     * Returns whether the records may be sent to the DLQ now. A range is never split, so the last one may exceed the
+     * limit.
+     */
+    boolean admit(long records, int maxPerMinute, long nowMs) {
+        if (nowMs - beganMs >= WINDOW_MS) {
+            beganMs = nowMs;
+            count = 0;
+        }
+        if (count >= maxPerMinute) {
+            heldMs = nowMs;
+            return false;
+        }
+        count += records;
+        return true;
+    }
+
+    /** Returns whether any records were throttled since the given time. */
+    boolean heldSince(long sinceMs) {
+        return heldMs >= sinceMs;
+    }
+}

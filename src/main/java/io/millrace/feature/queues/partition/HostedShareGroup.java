@@ -1,0 +1,272 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.ShareConfig;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The state of one share group on this broker: its share sessions and the share-partitions that this broker leads, each
+ * tied to one leader epoch. Owned by the verticle that created it.
+ */
+final class HostedShareGroup {
+    private static final long LINGER_MS = 30_000;
+
+    private final String groupId;
+    private final ShareServices services;
+    private final Map<String, ShareSession> sessions = new HashMap<>();
+    private final SharePartitions partitions;
+    private final Set<DelayedShareFetch> waiting = new LinkedHashSet<>();
+    private final GroupDeadLetterState letters;
+    private final ShareGroupHeapAccount heap;
+    private final Consumer<HostedShareGroup> onQuiet;
+    private boolean visited;
+    private boolean lingering;
+    private long timer = -1;
+    private long timerAtMs;
+
+    /** @param onQuiet called when this group may have become idle for a reason other than a session closing */
+    HostedShareGroup(String groupId, ShareServices services, Consumer<HostedShareGroup> onQuiet) {
+        this.groupId = groupId;
+        this.services = services;
+        this.letters = new GroupDeadLetterState(groupId, services);
+        this.heap = new ShareGroupHeapAccount(groupId, services);
+        this.onQuiet = onQuiet;
+        this.partitions = new SharePartitions(this);
+    }
+
+    String groupId() {
+        return groupId;
+    }
+
+    GroupDeadLetterState letters() {
+        return letters;
+    }
+
+    ShareGroupHeapAccount heap() {
+        return heap;
+    }
+
+    /** Reports the group's size to the broker's heap accounting. */
+    void account() {
+        heap.measure(sessions.values(), partitions, letters);
+    }
+
+    /** See {@link ShareGroupHeapAccount#admit}. */
+    Optional<OperationError> admit(ShareRequest request) {
+        return heap.admit(request, session(request.memberId()), partitions);
+    }
+
+    ShareServices services() {
+        return services;
+    }
+
+    ShareConfig config() {
+        return services.settings().of(groupId);
+    }
+
+    Optional<ShareSession> session(String memberId) {
+        return Optional.ofNullable(sessions.get(memberId));
+    }
+
+    void open(String memberId, String client, ShareSession session) {
+        letters.remember(memberId, client);
+        sessions.put(memberId, session);
+        dismiss(memberId);
+    }
+
+    /** Cancels a member's pending fetches, so that they do not acquire records for a consumer that is gone. */
+    private void dismiss(String memberId) {
+        List.copyOf(waiting).stream()
+                .filter(fetching -> fetching.isOf(memberId))
+                .forEach(DelayedShareFetch::dismiss);
+    }
+
+    /** Closes the member's session, if any, and releases its records. Delivery counts are kept. */
+    boolean close(String memberId) {
+        boolean there = sessions.remove(memberId) != null;
+        dismiss(memberId);
+        partitions.served().forEach(share -> share.release(memberId));
+        wake();
+        return there;
+    }
+
+    /** Returns whether this object can be discarded because all its state can be reloaded. */
+    boolean isIdle() {
+        return !lingering
+                && sessions.isEmpty()
+                && waiting.isEmpty()
+                && partitions.served().stream().noneMatch(HostedSharePartition::isBusy);
+    }
+
+    /** Keeps the partition state loaded for a while, because a sessionless consumer may return. */
+    void linger() {
+        visited = true;
+        if (!lingering) {
+            lingering = true;
+            waitForVisits();
+        }
+    }
+
+    private void waitForVisits() {
+        visited = false;
+        services.vertx().setTimer(LINGER_MS, due -> {
+            if (visited) {
+                waitForVisits();
+            } else {
+                lingering = false;
+                quiet();
+            }
+        });
+    }
+
+    /** Signals that a partition has no more pending work. */
+    void quiet() {
+        onQuiet.accept(this);
+    }
+
+    /** Completes when all state changes so far are persisted. */
+    Future<?> settled() {
+        return Future.join(
+                partitions.served().stream().map(HostedSharePartition::kept).toList());
+    }
+
+    /** See {@link SharePartitions#find}. */
+    Outcome<Optional<HostedSharePartition>> find(SharePartitionId place) {
+        return partitions.find(place);
+    }
+
+    /** See {@link SharePartitions#loaded}. */
+    Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place) {
+        return partitions.loaded(place);
+    }
+
+    /** Releases the partition's acquired records from all members. Delivery counts are kept. */
+    long releaseAll(SharePartitionId place) {
+        long released = partitions.served().stream()
+                .filter(share -> share.place().equals(place))
+                .mapToLong(HostedSharePartition::releaseAll)
+                .sum();
+        wake();
+        return released;
+    }
+
+    List<SharePartitionStatus> report() {
+        long nowMs = services.clock().monotonicMs();
+        return partitions.served().stream()
+                .map(share -> {
+                    SharePartitionStats census = share.census();
+                    Map<String, String> names = new HashMap<>();
+                    census.inFlight().keySet().forEach(member -> names.put(member, letters.client(member)));
+                    long leftMs = census.firstLockEndMs().stream()
+                            .map(endMs -> Math.max(0, endMs - nowMs))
+                            .findFirst()
+                            .orElse(0);
+                    return new SharePartitionStatus(share.place(), census, leftMs, names);
+                })
+                .toList();
+    }
+
+    /** Applies a member's acknowledgements to each partition. */
+    Future<Map<SharePartitionId, Optional<OperationError>>> acknowledge(
+            String memberId, ShareReadAuthorizer right, Map<SharePartitionId, List<Acknowledgement>> acknowledgements) {
+        Map<SharePartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
+        List<Future<?>> all = new ArrayList<>();
+        acknowledgements.forEach((place, said) -> {
+            Optional<OperationError> complaint = right.complaint(place);
+            if (complaint.isPresent()) {
+                answers.put(place, complaint);
+                return;
+            }
+            Outcome<Optional<HostedSharePartition>> found = find(place);
+            if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
+                answers.put(place, Optional.of(refused.refusal()));
+                return;
+            }
+            Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
+            answers.put(place, Optional.empty());
+            all.add(share.map(known -> {
+                        Future<Optional<OperationError>> kept = known.acknowledge(memberId, said, config());
+                        lookIn(known.expire());
+                        return kept;
+                    })
+                    .orElseGet(() -> Future.succeededFuture(Optional.of(new OperationError(
+                            Reason.INVALID_RECORD_STATE,
+                            "This broker has just become the partition leader, so no records are acquired."))))
+                    .onSuccess(refusal -> answers.put(place, refusal)));
+        });
+        wake(); // Released records are available to other members.
+        arm();
+        return Future.join(all).map(done -> answers);
+    }
+
+    /** Retries all waiting fetches. */
+    void wake() {
+        List.copyOf(waiting).forEach(DelayedShareFetch::look);
+    }
+
+    void park(DelayedShareFetch fetching) {
+        waiting.add(fetching);
+    }
+
+    void unpark(DelayedShareFetch fetching) {
+        waiting.remove(fetching);
+    }
+
+    /** Schedules a check for the next acquisition lock or backoff that expires. */
+    void arm() {
+        if (timer < 0) {
+            partitions.served().forEach(this::look);
+        }
+    }
+
+    /** Rechecks a partition whose locks or backoffs have changed outside a request. */
+    void look(HostedSharePartition share) {
+        lookIn(share.expire());
+    }
+
+    private void lookIn(OptionalLong ms) {
+        long atMs = ms.orElse(Long.MAX_VALUE / 2) + services.clock().nowNanos() / 1_000_000;
+        if (ms.isEmpty() || (timer >= 0 && timerAtMs <= atMs)) {
+            return;
+        }
+        services.vertx().cancelTimer(timer);
+        timerAtMs = atMs;
+        timer = services.vertx().setTimer(ms.getAsLong(), due -> {
+            timer = -1;
+            arm();
+            wake();
+            quiet();
+        });
+    }
+
+    /** Frees an idle group. Cancels the lock timer, which would otherwise keep it on the heap until it fires. */
+    void retire() {
+        services.vertx().cancelTimer(timer);
+        timer = -1;
+        heap.release();
+    }
+
+    /** Stops serving the group and ends its pending requests. */
+    void stop(OperationError why) {
+        services.vertx().cancelTimer(timer);
+        List.copyOf(waiting).forEach(DelayedShareFetch::end);
+        partitions.stop(why);
+        sessions.clear();
+        letters.stop();
+        heap.release();
+    }
+}

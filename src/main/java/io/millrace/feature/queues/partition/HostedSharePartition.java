@@ -1,0 +1,348 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TimestampOffset;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.ShareConfig;
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
+import io.millrace.feature.queues.coordinator.AcquireRequest;
+import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.feature.queues.coordinator.ShareBackoff;
+import io.millrace.feature.queues.coordinator.ShareLimits;
+import io.millrace.feature.queues.coordinator.SharePartition;
+import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.FetchedPartition;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.feature.queues.partition.ReadBatches.Placed;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A share-partition that this broker leads. Reads records from the log and acquires them for consumers. Owned by the
+ * group's {@link HostedShareGroup}. Only one read runs at a time, so that the same records are not read for two consumers.
+ */
+final class HostedSharePartition {
+    private static final Logger log = LoggerFactory.getLogger(HostedSharePartition.class);
+    private static final int ANY_EPOCH = -1;
+    private static final int LEAST_READ_BYTES = 256 << 10;
+    private static final long UNREADABLE_MS = 500;
+
+    private final SharePartitionId place;
+    private final String topic;
+    private final SharePartition partition;
+    private final ShareStateWriter writes;
+    private final ShareServices services;
+    private final ShareDeadLetterWriter letters;
+    private final ShareGroupHeapAccount heap;
+    private boolean reading;
+    /** The average record size of the latest read. */
+    private int bytesPerRecord = 1_000;
+
+    HostedSharePartition(
+            HostedShareGroup host,
+            SharePartitionId place,
+            String topic,
+            SharePartition partition,
+            ShareStateWriter writes) {
+        this.place = place;
+        this.topic = topic;
+        this.partition = partition;
+        this.writes = writes;
+        this.services = host.services();
+        this.heap = host.heap();
+        this.letters = new ShareDeadLetterWriter(host, this, partition, writes);
+    }
+
+    SharePartitionId place() {
+        return place;
+    }
+
+    TopicPartition source() {
+        return new TopicPartition(topic, place.partition());
+    }
+
+    private long nowMs() {
+        return services.clock().monotonicMs();
+    }
+
+    /** Returns whether any records are acquired, in backoff, or waiting for a DLQ write. */
+    boolean isBusy() {
+        return letters.pending() || partition.nextTimeoutMs().isPresent();
+    }
+
+    /**
+     * Returns the offset of the next new record, or empty if earlier records must be handled first or a read is in
+     * progress.
+     */
+    OptionalLong end() {
+        OptionalLong next = next();
+        return next.isPresent() && next.getAsLong() == partition.endOffset() ? next : OptionalLong.empty();
+    }
+
+    /** Returns the next offset to deliver, or empty if no record can be acquired or a read is in progress. */
+    OptionalLong next() {
+        OptionalLong offset = reading ? OptionalLong.empty() : partition.nextOffset();
+        boolean isNew = offset.isPresent() && offset.getAsLong() == partition.endOffset();
+        return isNew && !heap.admitsRecords(partition.runCount()) ? OptionalLong.empty() : offset;
+    }
+
+    int runCount() {
+        return partition.runCount();
+    }
+
+    private static FetchIsolation isolation(ShareConfig config) {
+        return config.readCommitted() ? FetchIsolation.LAST_STABLE_OFFSET : FetchIsolation.HIGH_WATERMARK;
+    }
+
+    static ShareLimits limits(ShareConfig config) {
+        return new ShareLimits(
+                config.lockMs(),
+                config.maxDeliveries(),
+                config.maxLocks(),
+                new ShareBackoff(config.backoffMs(), config.backoffMultiplier(), config.backoffMaxMs()),
+                config.deadLetters().wanted());
+    }
+
+    /** Builds a read request that starts at the offset. */
+    PartitionRead read(long offset, int maxBytes) {
+        return new PartitionRead(place.topicId(), topic, place.partition(), offset, maxBytes, ANY_EPOCH, ANY_EPOCH);
+    }
+
+    /** Acquires the currently available records for a member. The result is empty if there are none. */
+    Future<Optional<ShareFetchResult>> take(String memberId, ShareFetchParams wishes, ShareConfig config) {
+        OptionalLong next = next();
+        if (next.isEmpty()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        partition.limit(limits(config));
+        long offset = next.getAsLong();
+        reading = true;
+        int readBytes = readBytes(wishes);
+        FetchCommand command = new FetchCommand(isolation(config), 0, readBytes, 0, List.of(read(offset, readBytes)));
+        return services.fetches()
+                .fetch(command)
+                .compose(outcomes -> outcomes.get(0) instanceof Outcome.Done<FetchedPartition> done
+                        ? Future.succeededFuture(acquire(memberId, wishes, offset, done.value()))
+                        : refused(((Outcome.Refused<FetchedPartition>) outcomes.get(0)).refusal()))
+                .onComplete(done -> reading = false);
+    }
+
+    /** Handles a failed read. If retention has deleted the records, the next read starts after them. */
+    private Future<Optional<ShareFetchResult>> refused(OperationError operationError) {
+        if (operationError.reason()
+                == Reason.RECORDS_UNREADABLE) { // Delay the error, because members retry immediately.
+            return services.vertx()
+                    .timer(UNREADABLE_MS, TimeUnit.MILLISECONDS)
+                    .map(later -> Optional.of(ShareFetchResult.refused(place, operationError)));
+        }
+        if (operationError.reason() != Reason.OFFSET_OUT_OF_RANGE) {
+            return Future.succeededFuture(Optional.of(ShareFetchResult.refused(place, operationError)));
+        }
+        long startOffset = partition.startOffset();
+        long endOffset = partition.endOffset();
+        return followLog().compose(start -> followEnd()).map(end -> {
+            boolean moved = partition.startOffset() != startOffset || partition.endOffset() != endOffset;
+            return moved ? Optional.empty() : Optional.of(ShareFetchResult.refused(place, operationError));
+        });
+    }
+
+    /**
+     * Adjusts to the log end offset, which may be below the group's offsets after a replica with a shorter log became
+     * leader.
+     */
+    private Future<Void> followEnd() {
+        return services.offsets()
+                .find(
+                        new PartitionRef(place.topicId(), topic, place.partition(), ANY_EPOCH),
+                        new OffsetQuery.Latest(FetchIsolation.LOG_END))
+                .map(found -> {
+                    if (found instanceof Outcome.Done<TimestampOffset> end) {
+                        partition.logEndsAt(end.value().offset());
+                        writes.begin();
+                    }
+                    return null;
+                });
+    }
+
+    /** Looks up the log start offset and drops the state of the records that retention has deleted. */
+    Future<Outcome<Long>> followLog() {
+        return services.offsets()
+                .find(
+                        new PartitionRef(place.topicId(), topic, place.partition(), ANY_EPOCH),
+                        new OffsetQuery.Earliest())
+                .map(found -> found.map(start -> {
+                    logStartsAt(start.offset());
+                    writes.begin();
+                    return start.offset();
+                }));
+    }
+
+    /** Makes completed records available again if they are still in the log. Returns the log start offset. */
+    Future<Outcome<Long>> reopen(List<Long> offsets, int times) {
+        return followLog().compose(start -> {
+            if (!(start instanceof Outcome.Done<Long> first)) {
+                return Future.succeededFuture(start);
+            }
+            offsets.stream()
+                    .filter(offset -> offset >= first.value())
+                    .sorted(Comparator.reverseOrder()) // Move the start offset back one record at a time.
+                    .forEach(offset -> partition.reopen(offset, times));
+            return writes.kept()
+                    .map(refusal ->
+                            refusal.<Outcome<Long>>map(Outcome.Refused::new).orElse(start));
+        });
+    }
+
+    private void logStartsAt(long offset) {
+        partition
+                .givenUp()
+                .filter(run -> run.first() < offset)
+                .ifPresent(run -> log.warn(
+                        "The log start offset of {}-{} is now {}. Records from offset {} were deleted before they"
+                                + " could be written to the DLQ",
+                        topic,
+                        place.partition(),
+                        offset,
+                        run.first()));
+        partition.logStartsAt(offset);
+    }
+
+    private Optional<ShareFetchResult> acquire(
+            String memberId, ShareFetchParams wishes, long offset, FetchedPartition fetched) {
+        RecordSlice records = fetched.records();
+        try {
+            logStartsAt(fetched.logStartOffset());
+            List<Placed> batches = ReadBatches.of(records, offset, fetched.aborted());
+            List<AcquiredRun> acquired = partition.acquire(
+                    new AcquireRequest(
+                            memberId,
+                            batches.stream().map(Placed::batch).toList(),
+                            wishes.maxRecords(),
+                            wishes.exact(),
+                            wishes.batchSize()),
+                    nowMs());
+            writes.begin();
+            if (!acquired.isEmpty()) {
+                RecordSlice wanted = records.first(
+                        end(batches, acquired.get(acquired.size() - 1).last()));
+                return Optional.of(new ShareFetchResult(place, Optional.empty(), wanted, acquired));
+            }
+            records.close();
+            return Optional.empty();
+        } catch (IOException unreadable) {
+            records.close();
+            return Optional.of(ShareFetchResult.refused(
+                    place,
+                    new OperationError(
+                            Reason.STORAGE_ERROR,
+                            "Failed to read " + topic + "-" + place.partition() + " at offset " + offset + ": "
+                                    + unreadable.getMessage())));
+        }
+    }
+
+    /**
+     * Returns the end position of the batch that contains the offset. Later batches were not acquired and need not be
+     * sent.
+     */
+    private int end(List<Placed> batches, long offset) {
+        Placed first = batches.get(0);
+        long records =
+                batches.get(batches.size() - 1).batch().last() - first.batch().first() + 1;
+        bytesPerRecord = (int) Math.max(1, batches.get(batches.size() - 1).endPosition() / records);
+        return batches.stream()
+                .filter(placed -> placed.batch().last() >= offset)
+                .findFirst()
+                .map(Placed::endPosition)
+                .orElseThrow();
+    }
+
+    /** Sizes the read for the requested number of records, so that its cost does not depend on the backlog. */
+    private int readBytes(ShareFetchParams wishes) {
+        long likely = 2L * bytesPerRecord * wishes.maxRecords();
+        return (int) Math.min(wishes.maxBytes(), Math.max(LEAST_READ_BYTES, likely));
+    }
+
+    Future<Optional<OperationError>> acknowledge(String memberId, List<Acknowledgement> said, ShareConfig config) {
+        partition.limit(limits(config));
+        boolean mayNot = !config.renews() && said.stream().anyMatch(each -> each.verdict() == Verdict.RENEW);
+        Optional<OperationError> refusal = mayNot
+                ? Optional.of(new OperationError(
+                        Reason.INVALID_RECORD_STATE,
+                        "Renewing acquisition locks is disabled for this group (share.renew.acknowledge.enable)."))
+                : partition.acknowledge(memberId, said, nowMs());
+        if (refusal.isPresent()) {
+            return Future.succeededFuture(refusal);
+        }
+        said.forEach(services.acknowledgements()::count);
+        Future<Optional<OperationError>> kept = writes.kept();
+        letters.begin();
+        return kept;
+    }
+
+    /** Releases all records that a member has acquired. */
+    void release(String memberId) {
+        partition.release(memberId);
+        writes.begin();
+        letters.begin();
+    }
+
+    /**
+     * Releases records that were acquired for a member but never sent, unless another member has acquired them since.
+     */
+    void giveBack(String memberId, List<AcquiredRun> acquired) {
+        for (AcquiredRun run : acquired) {
+            Acknowledgement release = new Acknowledgement(run.first(), run.last(), Verdict.RELEASE, 0, "");
+            partition.acknowledge(memberId, List.of(release), nowMs());
+        }
+        writes.begin();
+        letters.begin();
+    }
+
+    /**
+     * Releases records whose acquisition lock has expired. Returns the milliseconds until the next timeout, if there is
+     * one.
+     */
+    OptionalLong expire() {
+        partition.expire(nowMs());
+        writes.begin();
+        letters.begin();
+        OptionalLong next = partition.nextTimeoutMs();
+        return next.isPresent() ? OptionalLong.of(Math.max(1, next.getAsLong() - nowMs())) : next;
+    }
+
+    long releaseAll() {
+        long released = partition.releaseAll();
+        writes.begin();
+        letters.begin();
+        return released;
+    }
+
+    SharePartitionStats census() {
+        return partition.census();
+    }
+
+    /** Completes when all state changes so far are persisted. */
+    Future<Optional<OperationError>> kept() {
+        return writes.kept();
+    }
+
+    void abandon(OperationError why) {
+        letters.close();
+        writes.abandon(why);
+    }
+}

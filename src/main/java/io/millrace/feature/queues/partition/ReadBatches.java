@@ -1,0 +1,75 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.AbortedTransaction;
+import io.millrace.feature.queues.coordinator.AcquireRequest.Batch;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordSlice;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Extracts the offset ranges of a read from its batch headers, without copying the records. Stateless. */
+final class ReadBatches {
+    private static final int WINDOW_BYTES = 4_096;
+
+    private ReadBatches() {}
+
+    /** A batch and its end position in the slice. */
+    record Placed(Batch batch, int endPosition) {}
+
+    /**
+     * Returns the batches of a slice. The first one starts at the requested offset.
+     *
+     * @param aborted the transactions whose records are not delivered to this group
+     */
+    static List<Placed> of(RecordSlice records, long fromOffset, List<AbortedTransaction> aborted) throws IOException {
+        List<Placed> batches = new ArrayList<>();
+        ByteBuffer window = ByteBuffer.allocate(Math.min(WINDOW_BYTES, Math.max(1, records.sizeBytes())));
+        window.limit(0);
+        RecordBatch header = new RecordBatch();
+        int windowStart = 0;
+        int position = 0;
+        long next = fromOffset;
+        while (position + RecordBatch.HEADER_BYTES <= records.sizeBytes()) {
+            if (position + RecordBatch.HEADER_BYTES > windowStart + window.limit()) {
+                fill(window, records, position);
+                windowStart = position;
+            }
+            header.wrap(window, position - windowStart);
+            if (position + header.sizeBytes() > records.sizeBytes()) {
+                break;
+            }
+            if (header.lastOffset() >= next) {
+                batches.add(new Placed(
+                        new Batch(next, header.lastOffset(), isAborted(header, aborted), header.isControl()),
+                        position + header.sizeBytes()));
+                next = header.lastOffset() + 1;
+            }
+            position += header.sizeBytes();
+        }
+        return batches;
+    }
+
+    private static void fill(ByteBuffer window, RecordSlice records, int from) throws IOException {
+        window.clear();
+        int position = from;
+        while (window.hasRemaining() && position < records.sizeBytes()) {
+            int count = records.read(window, position);
+            if (count <= 0) {
+                break;
+            }
+            position += count;
+        }
+        window.flip();
+    }
+
+    private static boolean isAborted(RecordBatch batch, List<AbortedTransaction> aborted) {
+        return batch.isTransactional()
+                && !batch.isControl()
+                && aborted.stream()
+                        .anyMatch(transaction -> transaction.producerId() == batch.producerId()
+                                && transaction.firstOffset() <= batch.baseOffset()
+                                && batch.baseOffset() <= transaction.lastOffset());
+    }
+}

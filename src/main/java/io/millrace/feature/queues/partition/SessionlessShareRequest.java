@@ -1,0 +1,23 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.feature.queues.coordinator.Acknowledgement;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A sessionless request with acknowledgements and the partitions to fetch from. The consumer may send successive
+ * requests through different brokers. Immutable.
+ *
+ * @param client a human-readable client name
+ */
+public record SessionlessShareRequest(
+        String groupId,
+        String memberId,
+        String client,
+        List<SharePartitionId> places,
+        Map<SharePartitionId, List<Acknowledgement>> acknowledgements) {
+    public SessionlessShareRequest {
+        places = List.copyOf(places);
+        acknowledgements = Map.copyOf(acknowledgements);
+    }
+}

@@ -1,0 +1,34 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** The operations that sessionless consumers can perform on a partition leader. Implementations must be thread-safe. */
+public interface SessionlessShareService {
+    /**
+     * Applies the consumer's acknowledgements and acquires new records. The caller must close the records in the reply.
+     */
+    Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes);
+
+    /**
+     * Redrives archived or acknowledged records in place, so that only this group receives them again.
+     *
+     * @param times the number of redrives, including this one
+     * @return the log start offset; earlier records are deleted and cannot be redriven in place
+     */
+    Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times);
+
+    /**
+     * Makes a partition's acquired records and those in backoff available immediately.
+     *
+     * @return the number of released records; 0 if another broker leads the partition
+     */
+    Future<Long> releaseAll(String groupId, SharePartitionId place);
+
+    /** Returns the status of the group's active partitions on this broker. */
+    Future<List<SharePartitionStatus>> report(String groupId);
+
+    /** Releases the records that a departed consumer holds on this broker. */
+    void leave(String groupId, String memberId);
+}

@@ -1,0 +1,191 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.ShareConfig;
+import io.millrace.feature.queues.coordinator.ArchivingRun;
+import io.millrace.feature.queues.coordinator.SharePartition;
+import io.millrace.feature.queues.dlq.DeadLetterMetadata;
+import io.millrace.feature.queues.dlq.DeadLetterReason;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.FetchedPartition;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes the DLQ records of one share-partition, one offset range at a time, and archives the source records only
+ * afterwards. Retries until it succeeds. Owned by the group's {@link HostedShareGroup}.
+ */
+final class ShareDeadLetterWriter {
+    private static final int READ_BYTES = 1 << 20;
+
+    /** Old records may have to be fetched from remote storage. */
+    private static final int READ_WAIT_MS = 1_000;
+
+    private static final long FIRST_PAUSE_MS = 500;
+    private static final long LONGEST_PAUSE_MS = 10_000;
+
+    private final HostedShareGroup host;
+    private final HostedSharePartition share;
+    private final SharePartition partition;
+    private final ShareStateWriter writes;
+    private long pauseMs = FIRST_PAUSE_MS;
+    private boolean writing;
+    private boolean closed;
+
+    ShareDeadLetterWriter(
+            HostedShareGroup host, HostedSharePartition share, SharePartition partition, ShareStateWriter writes) {
+        this.host = host;
+        this.share = share;
+        this.partition = partition;
+        this.writes = writes;
+    }
+
+    /** Returns whether DLQ writes are pending. */
+    boolean pending() {
+        return !closed && partition.givenUp().isPresent();
+    }
+
+    /** Stops writing. The next leader resumes the pending DLQ writes. */
+    void close() {
+        closed = true;
+        host.letters().flowing(share.place());
+    }
+
+    /** Starts the pending DLQ writes, unless one is in flight. */
+    void begin() {
+        while (!writing && !closed) {
+            Optional<ArchivingRun> next = partition.givenUp();
+            if (next.isEmpty()) {
+                return;
+            }
+            ArchivingRun run = next.get();
+            ShareConfig config = host.config();
+            if (!config.deadLetters().wanted()) {
+                partition.archive(run.first(), run.last()); // The DLQ has been disabled.
+                writes.begin();
+            } else if (!host.letters().mayGiveUp(run.last() - run.first() + 1, config)) {
+                partition.spare(
+                        run.first(),
+                        run.last(),
+                        host.services().clock().monotonicMs() + Math.max(1_000, config.backoffMaxMs()));
+                writes.begin();
+            } else {
+                writing = true;
+                write(run, config);
+            }
+        }
+    }
+
+    /**
+     * Writes to the DLQ only after the records' state is persisted. Otherwise two leaders could disagree about them.
+     */
+    private void write(ArchivingRun run, ShareConfig config) {
+        writes.kept()
+                .compose(lost -> lost.isPresent()
+                        ? Future.succeededFuture(new Outcome.Refused<Long>(lost.get()))
+                        : read(run).compose(found -> letters(run, config, found)))
+                .otherwise(broken -> Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, String.valueOf(broken)))
+                .onSuccess(through -> written(run, through));
+    }
+
+    private Future<Outcome<FetchedPartition>> read(ArchivingRun run) {
+        FetchCommand command = new FetchCommand(
+                FetchIsolation.HIGH_WATERMARK,
+                1,
+                READ_BYTES,
+                READ_WAIT_MS,
+                List.of(share.read(run.first(), READ_BYTES)));
+        return host.services().fetches().fetch(command).map(outcomes -> outcomes.get(0));
+    }
+
+    /** Writes the DLQ records and returns the last source offset that they cover. */
+    private Future<Outcome<Long>> letters(ArchivingRun run, ShareConfig config, Outcome<FetchedPartition> found) {
+        if (found instanceof Outcome.Refused<FetchedPartition> refused) {
+            return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+        }
+        FetchedPartition fetched = ((Outcome.Done<FetchedPartition>) found).value();
+        try (RecordSlice records = fetched.records()) {
+            if (records.sizeBytes() == 0 && run.first() < fetched.highWatermark()) {
+                return Future.succeededFuture(Outcome.refused(
+                        Reason.OFFSET_NOT_AVAILABLE, "the records have not been fetched from remote storage yet"));
+            }
+            long through = ReadBatches.of(records, run.first(), List.of()).stream()
+                    .mapToLong(placed -> placed.batch().last())
+                    .max()
+                    .orElse(run.last());
+            long last = Math.min(run.last(), through);
+            return host.services()
+                    .letters()
+                    .write(
+                            obituary(run),
+                            config.deadLetters(),
+                            RecordSlice.copyOf(records),
+                            offset -> offset >= run.first() && offset <= last)
+                    .map(outcome -> outcome.map(count -> last));
+        } catch (IOException unreadable) {
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.STORAGE_ERROR,
+                    "Failed to read " + share.source() + " at offset " + run.first() + ": " + unreadable.getMessage()));
+        }
+    }
+
+    private DeadLetterMetadata obituary(ArchivingRun run) {
+        return new DeadLetterMetadata(
+                host.groupId(),
+                share.source(),
+                run.why().rejected() ? DeadLetterReason.REJECTED : DeadLetterReason.DELIVERY_LIMIT,
+                run.deliveries(),
+                host.letters().client(run.why().memberId()),
+                run.why().error(),
+                run.redrives());
+    }
+
+    private void written(ArchivingRun run, Outcome<Long> through) {
+        if (closed) {
+            return;
+        }
+        if (through instanceof Outcome.Done<Long> done) {
+            partition.archive(run.first(), done.value());
+            writes.begin();
+            writing = false;
+            pauseMs = FIRST_PAUSE_MS;
+            host.letters().flowing(share.place());
+            goOn();
+            return;
+        }
+        OperationError operationError = ((Outcome.Refused<Long>) through).refusal();
+        if (operationError.reason() == Reason.OFFSET_OUT_OF_RANGE) {
+            share.followLog().onComplete(done -> goOnIn(pauseMs));
+            return;
+        }
+        host.letters()
+                .stuck(
+                        share.place(),
+                        "Records of group " + host.groupId()
+                                + " are waiting to be written to the DLQ, starting at offset " + run.first() + " of "
+                                + share.source() + ": " + operationError.message());
+        goOnIn(pauseMs);
+        pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS);
+    }
+
+    private void goOnIn(long ms) {
+        host.services().vertx().setTimer(ms, due -> {
+            writing = false;
+            goOn();
+        });
+    }
+
+    private void goOn() {
+        begin();
+        host.look(share);
+        if (!pending()) {
+            host.quiet();
+        }
+    }
+}

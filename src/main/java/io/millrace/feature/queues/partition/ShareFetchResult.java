@@ -1,0 +1,24 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.feature.queues.coordinator.AcquiredRun;
+import io.millrace.log.record.RecordSlice;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The result of a share fetch for one partition. The receiver must close {@code records}.
+ *
+ * @param refusal the partition's error, if it has one that waiting would not resolve
+ * @param records whole batches, which may include records that were not acquired
+ */
+public record ShareFetchResult(
+        SharePartitionId place, Optional<OperationError> refusal, RecordSlice records, List<AcquiredRun> acquired) {
+    static ShareFetchResult refused(SharePartitionId place, OperationError operationError) {
+        return new ShareFetchResult(place, Optional.of(operationError), RecordSlice.EMPTY, List.of());
+    }
+
+    long count() {
+        return acquired.stream().mapToLong(run -> run.last() - run.first() + 1).sum();
+    }
+}

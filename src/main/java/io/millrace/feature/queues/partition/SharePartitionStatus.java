@@ -1,0 +1,13 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.feature.queues.coordinator.SharePartitionStats;
+import java.util.Map;
+
+/**
+ * The status of a share-partition on its leader. Immutable.
+ *
+ * @param lockLeftMs the remaining time of the oldest acquisition lock; 0 if there is none
+ * @param clients the client names of the members that hold records, by member ID
+ */
+public record SharePartitionStatus(
+        SharePartitionId place, SharePartitionStats census, long lockLeftMs, Map<String, String> clients) {}

@@ -1,0 +1,192 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The share-partitions of one group that this broker leads, each tied to one leader epoch. Owned by the group's {@link
+ * HostedShareGroup}.
+ */
+final class SharePartitions {
+    private static final Logger log = LoggerFactory.getLogger(SharePartitions.class);
+    private static final long RETRY_LOAD_MS = 500;
+    private static final long LOAD_PATIENCE_MS = 5_000;
+    private static final long LOOK_FOR_LOAD_MS = 20;
+
+    private final HostedShareGroup host;
+    private final ShareServices services;
+    private final Map<SharePartitionId, Slot> slots = new HashMap<>();
+
+    /** A partition that is being loaded, or is served. */
+    private static final class Slot {
+        private final int leaderEpoch;
+        private @Nullable HostedSharePartition share;
+
+        private Slot(int leaderEpoch) {
+            this.leaderEpoch = leaderEpoch;
+        }
+    }
+
+    SharePartitions(HostedShareGroup host) {
+        this.host = host;
+        this.services = host.services();
+    }
+
+    /** The number of partitions that are served or being loaded. */
+    int count() {
+        return slots.size();
+    }
+
+    boolean contains(SharePartitionId place) {
+        return slots.containsKey(place);
+    }
+
+    /** Returns the partitions whose state is loaded. */
+    List<HostedSharePartition> served() {
+        List<HostedSharePartition> served = new ArrayList<>(slots.size());
+        for (Slot slot : slots.values()) {
+            if (slot.share != null) {
+                served.add(slot.share);
+            }
+        }
+        return served;
+    }
+
+    /**
+     * Returns the partition if this broker leads it and has loaded its state. The result is empty during the load,
+     * after which waiting fetches are retried.
+     */
+    Outcome<Optional<HostedSharePartition>> find(SharePartitionId place) {
+        Optional<TopicRegistration> topic = services.cluster().image().topic(place.topicId());
+        if (topic.isEmpty()) {
+            drop(place, new OperationError(Reason.UNKNOWN_TOPIC_ID, "The topic was deleted."));
+            return new Outcome.Refused<>(place.unknown());
+        }
+        if (place.partition() < 0
+                || place.partition() >= topic.get().partitions().size()) {
+            return Outcome.refused(
+                    Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    "Topic " + topic.get().name() + " has no partition " + place.partition() + ".");
+        }
+        PartitionRegistration registration = topic.get().partitions().get(place.partition());
+        if (registration.leader() != services.nodeId()) {
+            drop(
+                    place,
+                    new OperationError(
+                            Reason.NOT_LEADER,
+                            "This broker is not the leader of " + topic.get().name() + "-" + place.partition() + "."));
+            return Outcome.refused(
+                    Reason.NOT_LEADER,
+                    "This broker is not the leader of " + topic.get().name() + "-" + place.partition() + ".");
+        }
+        Slot slot = slots.get(place);
+        if (slot == null || slot.leaderEpoch != registration.leaderEpoch()) {
+            drop(
+                    place,
+                    new OperationError(
+                            Reason.NOT_LEADER, "The leader epoch of the partition has changed. Retry the request."));
+            slot = load(place, topic.get().name(), registration);
+        }
+        return Outcome.done(Optional.ofNullable(slot.share));
+    }
+
+    /** Like {@link #find}, but waits for the load. Returns an error on timeout. */
+    Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place) {
+        return loaded(place, services.clock().monotonicMs() + LOAD_PATIENCE_MS);
+    }
+
+    private Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place, long deadlineMs) {
+        Outcome<Optional<HostedSharePartition>> found = find(place);
+        if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
+            return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
+        }
+        Optional<HostedSharePartition> share = ((Outcome.Done<Optional<HostedSharePartition>>) found).value();
+        if (share.isPresent()) {
+            return Future.succeededFuture(Outcome.done(share.get()));
+        }
+        if (services.clock().monotonicMs() > deadlineMs) {
+            return Future.succeededFuture(Outcome.refused(
+                    Reason.GROUP_ID_NOT_FOUND,
+                    "Share group " + host.groupId() + " has no state for partition " + place.partition()
+                            + " of the topic. The state is not initialized or was deleted."));
+        }
+        return services.vertx()
+                .timer(LOOK_FOR_LOAD_MS, TimeUnit.MILLISECONDS)
+                .compose(later -> loaded(place, deadlineMs));
+    }
+
+    private Slot load(SharePartitionId place, String topic, PartitionRegistration registration) {
+        Slot slot = new Slot(registration.leaderEpoch());
+        slots.put(place, slot);
+        new SharePartitionLoader(host, place, topic, registration, lost -> {
+                    log.warn(
+                            "Reloading the state of {}-{} for share group {}: {}",
+                            topic,
+                            place.partition(),
+                            host.groupId(),
+                            lost.message());
+                    slots.remove(place, slot);
+                    if (slot.share != null) {
+                        slot.share.abandon(lost);
+                    }
+                })
+                .load()
+                .onSuccess(loaded -> {
+                    if (loaded instanceof Outcome.Done<HostedSharePartition> done) {
+                        slot.share = done.value();
+                    } else {
+                        OperationError operationError = ((Outcome.Refused<HostedSharePartition>) loaded).refusal();
+                        log.warn(
+                                "Failed to load {}-{} for share group {}: {}",
+                                topic,
+                                place.partition(),
+                                host.groupId(),
+                                operationError.message());
+                        retryLater(place, slot);
+                    }
+                    host.wake();
+                })
+                .onFailure(broken -> {
+                    log.error(
+                            "Failed to load {}-{} for share group {}",
+                            topic,
+                            place.partition(),
+                            host.groupId(),
+                            broken);
+                    retryLater(place, slot);
+                });
+        return slot;
+    }
+
+    /** Schedules another load. Until then the partition delivers no records. */
+    private void retryLater(SharePartitionId place, Slot slot) {
+        services.vertx().setTimer(RETRY_LOAD_MS, due -> {
+            slots.remove(place, slot);
+            host.wake();
+        });
+    }
+
+    private void drop(SharePartitionId place, OperationError why) {
+        Slot slot = slots.remove(place);
+        if (slot != null && slot.share != null) {
+            slot.share.abandon(why);
+        }
+    }
+
+    void stop(OperationError why) {
+        List.copyOf(slots.keySet()).forEach(place -> drop(place, why));
+    }
+}

@@ -1,0 +1,130 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.Outcome;
+import io.millrace.common.config.ShareConfig;
+import io.millrace.coordinator.runtime.ShardHash;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The entry point for share consumer requests to the partitions that this broker leads. Thread-safe: all work for a
+ * group runs on one verticle.
+ */
+public final class ShareService implements SessionlessShareService {
+    private final Vertx vertx;
+    private final ShareSettings settings;
+    private final List<Owner> owners;
+
+    /** A verticle and its context. */
+    private record Owner(ShareVerticle verticle, Context context) {}
+
+    private ShareService(Vertx vertx, ShareSettings settings, List<Owner> owners) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.owners = List.copyOf(owners);
+    }
+
+    /**
+     * Deploys the verticles that own the groups.
+     *
+     * @param maxSessions the maximum number of share sessions on this broker
+     */
+    public static Future<ShareService> start(ShareServices services, int instances, int maxSessions) {
+        AtomicInteger sessions = new AtomicInteger();
+        List<Owner> owners = new ArrayList<>();
+        Future<Void> started = Future.succeededFuture();
+        for (int i = 0; i < instances; i++) {
+            ShareVerticle verticle = new ShareVerticle(services, sessions, maxSessions);
+            started = started.compose(before -> services.vertx().deployVerticle(verticle))
+                    .compose(id -> verticle.ownContext())
+                    .map(context -> {
+                        owners.add(new Owner(verticle, context));
+                        return null;
+                    });
+        }
+        return started.map(done -> new ShareService(services.vertx(), services.settings(), owners));
+    }
+
+    /** Returns the group's effective config. */
+    public ShareConfig configOf(String groupId) {
+        return settings.of(groupId);
+    }
+
+    private Owner ownerOf(String groupId) {
+        return owners.get(ShardHash.partitionOf(groupId, owners.size()));
+    }
+
+    /**
+     * Applies the consumer's acknowledgements and acquires new records. The caller must close the records in the reply.
+     */
+    public Future<Outcome<ShareReply>> fetch(ShareRequest request, ShareFetchParams wishes) {
+        return submit(request, wishes, true);
+    }
+
+    /** Applies the consumer's acknowledgements. */
+    public Future<Outcome<ShareReply>> acknowledge(ShareRequest request) {
+        return submit(request, ShareFetchParams.NOTHING, false);
+    }
+
+    @Override
+    public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+        Promise<ShareReply> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        Owner owner = ownerOf(visit.groupId());
+        owner.context()
+                .runOnContext(ignored -> owner.verticle().visit(visit, wishes).onComplete(reply));
+        return reply.future();
+    }
+
+    @Override
+    public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+        Promise<Outcome<Long>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        Owner owner = ownerOf(groupId);
+        owner.context()
+                .runOnContext(ignored ->
+                        owner.verticle().reopen(groupId, place, offsets, times).onComplete(reply));
+        return reply.future();
+    }
+
+    @Override
+    public Future<Long> releaseAll(String groupId, SharePartitionId place) {
+        Promise<Long> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        Owner owner = ownerOf(groupId);
+        owner.context().runOnContext(ignored -> reply.complete(owner.verticle().releaseAll(groupId, place)));
+        return reply.future();
+    }
+
+    @Override
+    public Future<List<SharePartitionStatus>> report(String groupId) {
+        Promise<List<SharePartitionStatus>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        Owner owner = ownerOf(groupId);
+        owner.context().runOnContext(ignored -> reply.complete(owner.verticle().report(groupId)));
+        return reply.future();
+    }
+
+    @Override
+    public void leave(String groupId, String memberId) {
+        Owner owner = ownerOf(groupId);
+        owner.context().runOnContext(ignored -> owner.verticle().close(groupId, memberId));
+    }
+
+    private Future<Outcome<ShareReply>> submit(ShareRequest request, ShareFetchParams wishes, boolean mayOpen) {
+        Promise<Outcome<ShareReply>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        Owner owner = ownerOf(request.groupId());
+        owner.context()
+                .runOnContext(ignored ->
+                        owner.verticle().handle(request, wishes, mayOpen).onComplete(reply));
+        return reply.future();
+    }
+
+    /** Called when the connection that opened a session closes. Releases the session's records. */
+    public void left(ShareRequest beginning) {
+        Owner owner = ownerOf(beginning.groupId());
+        owner.context().runOnContext(ignored -> owner.verticle().left(beginning));
+    }
+}

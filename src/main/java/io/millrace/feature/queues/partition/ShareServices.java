@@ -1,0 +1,27 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.common.Clock;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.feature.queues.dlq.DeadLetterWriter;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.vertx.core.Vertx;
+
+/** The dependencies of each {@link HostedShareGroup}. Immutable. */
+public record ShareServices(
+        Vertx vertx,
+        Clock clock,
+        int nodeId,
+        ClusterView cluster,
+        AclAuthorizer access,
+        FetchService fetches,
+        OffsetService offsets,
+        ShareStateStore states,
+        ShareSettings settings,
+        DeadLetterWriter letters,
+        RaisedAlerts alerts,
+        AcknowledgementMetrics acknowledgements,
+        CoordinatorHeap heap) {}

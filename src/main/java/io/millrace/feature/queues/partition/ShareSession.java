@@ -1,0 +1,58 @@
+package io.millrace.feature.queues.partition;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A share session: the partitions that a consumer fetches from this broker, so that requests can be incremental. Owned
+ * by the group's {@link HostedShareGroup}.
+ */
+final class ShareSession {
+    private final Set<SharePartitionId> places = new LinkedHashSet<>();
+    private final String connection;
+    private int nextEpoch = 1;
+
+    ShareSession(String connection) {
+        this.connection = connection;
+    }
+
+    /** Returns the connection on which the session was last opened. */
+    String connection() {
+        return connection;
+    }
+
+    /** Applies the partitions that a request adds and removes. */
+    void update(ShareRequest request) {
+        places.addAll(request.added());
+        request.forgotten().forEach(places::remove);
+    }
+
+    /** Returns whether the epoch is the expected one, and advances the session epoch if so. */
+    boolean claim(int epoch) {
+        if (epoch != nextEpoch) {
+            return false;
+        }
+        nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
+        return true;
+    }
+
+    /** Returns the partitions, rotated on each request so that a busy partition cannot starve the others. */
+    List<SharePartitionId> inTurn() {
+        List<SharePartitionId> order = new ArrayList<>(places);
+        if (!order.isEmpty()) {
+            Collections.rotate(order, -(nextEpoch % order.size()));
+        }
+        return order;
+    }
+
+    int size() {
+        return places.size();
+    }
+
+    boolean contains(SharePartitionId place) {
+        return places.contains(place);
+    }
+}

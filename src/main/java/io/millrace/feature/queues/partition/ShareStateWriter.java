@@ -1,0 +1,91 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.feature.queues.coordinator.ShareCommand;
+import io.millrace.feature.queues.coordinator.ShareKey;
+import io.millrace.feature.queues.coordinator.SharePartition;
+import io.millrace.feature.queues.coordinator.ShareState;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Persists the state changes of a share-partition. One write is in flight at a time, and changes made meanwhile are
+ * batched into the next. Owned by the group's {@link HostedShareGroup}.
+ */
+final class ShareStateWriter {
+    private final ShareKey key;
+    private final SharePartition partition;
+    private final ShareStateStore store;
+    private final int stateEpoch;
+    private final int leaderEpoch;
+    private final Consumer<OperationError> onLost;
+    private List<Promise<Optional<OperationError>>> waiting = new ArrayList<>();
+    private boolean writing;
+
+    /** @param onLost called when a write fails, which leaves the in-memory state ahead of the persisted state */
+    ShareStateWriter(
+            ShareKey key,
+            SharePartition partition,
+            ShareStateStore store,
+            int stateEpoch,
+            int leaderEpoch,
+            Consumer<OperationError> onLost) {
+        this.key = key;
+        this.partition = partition;
+        this.store = store;
+        this.stateEpoch = stateEpoch;
+        this.leaderEpoch = leaderEpoch;
+        this.onLost = onLost;
+    }
+
+    /** Completes when all state changes so far are persisted, or with the error that prevented it. */
+    Future<Optional<OperationError>> kept() {
+        if (!writing && !partition.hasChanges()) {
+            return Future.succeededFuture(Optional.empty());
+        }
+        Promise<Optional<OperationError>> promise = Promise.promise();
+        waiting.add(promise);
+        begin();
+        return promise.future();
+    }
+
+    /** Starts a write of the pending changes, unless one is in flight. */
+    void begin() {
+        if (writing || (waiting.isEmpty() && !partition.hasChanges())) {
+            return;
+        }
+        writing = true;
+        List<Promise<Optional<OperationError>>> answered = waiting;
+        waiting = new ArrayList<>();
+        ShareCommand.Write write = new ShareCommand.Write(
+                key,
+                stateEpoch,
+                leaderEpoch,
+                partition.startOffset(),
+                partition.settledCount(),
+                partition.takeChanges());
+        store.send(write).onSuccess(outcome -> done(outcome, answered));
+    }
+
+    private void done(Outcome<ShareState> outcome, List<Promise<Optional<OperationError>>> answered) {
+        writing = false;
+        if (outcome instanceof Outcome.Refused<ShareState> refused) {
+            answered.forEach(promise -> promise.complete(Optional.of(refused.refusal())));
+            onLost.accept(refused.refusal());
+            return;
+        }
+        answered.forEach(promise -> promise.complete(Optional.empty()));
+        begin();
+    }
+
+    /** Completes all queued waiters with the given error. */
+    void abandon(OperationError why) {
+        waiting.forEach(promise -> promise.complete(Optional.of(why)));
+        waiting.clear();
+    }
+}

@@ -1,0 +1,231 @@
+package io.millrace.feature.queues.partition;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Owns a subset of the share groups on this broker. Their state changes only on this verticle's context. The {@link
+ * #sessions} counter is shared by all instances and is atomic.
+ */
+final class ShareVerticle extends VerticleBase {
+    private final ShareServices services;
+    private final AtomicInteger sessions;
+    private final int maxSessions;
+    private final Map<String, HostedShareGroup> hosts = new HashMap<>();
+    private final Promise<Context> started = Promise.promise();
+
+    ShareVerticle(ShareServices services, AtomicInteger sessions, int maxSessions) {
+        this.services = services;
+        this.sessions = sessions;
+        this.maxSessions = maxSessions;
+    }
+
+    @Override
+    public Future<?> start() {
+        started.complete(context);
+        return Future.succeededFuture();
+    }
+
+    @Override
+    public Future<?> stop() {
+        OperationError stopping =
+                new OperationError(Reason.SHUTTING_DOWN, "This broker is shutting down. Retry on the new leader.");
+        hosts.values().forEach(host -> host.stop(stopping));
+        hosts.clear();
+        return Future.succeededFuture();
+    }
+
+    /** Completes with the context once this verticle has started. */
+    Future<Context> ownContext() {
+        return started.future();
+    }
+
+    /** Handles a request. Must be called on this verticle's context. */
+    Future<Outcome<ShareReply>> handle(ShareRequest request, ShareFetchParams wishes, boolean mayOpen) {
+        HostedShareGroup host = host(request.groupId());
+        Optional<OperationError> refusal = admit(host, request, mayOpen);
+        if (refusal.isPresent()) {
+            forgetIfIdle(host);
+            return refuse(refusal.get(), wishes);
+        }
+        boolean last = request.sessionEpoch() == ShareRequest.FINAL;
+        List<SharePartitionId> places = last || !mayOpen
+                ? List.of()
+                : host.session(request.memberId()).map(ShareSession::inTurn).orElse(List.of());
+        ShareReadAuthorizer right = ShareReadAuthorizer.of(request.caller(), services.access(), services.cluster());
+        Future<Map<SharePartitionId, Optional<OperationError>>> acknowledged =
+                host.acknowledge(request.memberId(), right, request.acknowledgements());
+        Future<List<ShareFetchResult>> fetched =
+                new DelayedShareFetch(host, request.memberId(), right, places, wishes).begin();
+        host.account();
+        return acknowledged.compose(answers -> fetched.map(records -> {
+            host.account();
+            if (last) {
+                close(request.groupId(), request.memberId());
+            }
+            return Outcome.done(new ShareReply(host.config().lockMs(), answers, records));
+        }));
+    }
+
+    /** Applies the acknowledgements of a sessionless request and acquires records from the partitions that it lists. */
+    Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+        HostedShareGroup host = host(visit.groupId());
+        host.letters().remember(visit.memberId(), visit.client());
+        host.linger();
+        ShareReadAuthorizer right = ShareReadAuthorizer.ASKED_BEFORE;
+        var acknowledged = host.acknowledge(visit.memberId(), right, visit.acknowledgements());
+        var fetched = new DelayedShareFetch(host, visit.memberId(), right, visit.places(), wishes).begin();
+        return acknowledged
+                .compose(answers ->
+                        fetched.map(records -> new ShareReply(host.config().lockMs(), answers, records)))
+                .onComplete(done -> host.account());
+    }
+
+    long releaseAll(String groupId, SharePartitionId place) {
+        HostedShareGroup host = hosts.get(groupId);
+        return host == null ? 0 : host.releaseAll(place);
+    }
+
+    List<SharePartitionStatus> report(String groupId) {
+        HostedShareGroup host = hosts.get(groupId);
+        return host == null ? List.of() : host.report();
+    }
+
+    /** Makes completed records available to the group again. Returns the log start offset. */
+    Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+        HostedShareGroup host = host(groupId);
+        host.linger();
+        return host.loaded(place)
+                .compose(found -> found instanceof Outcome.Done<HostedSharePartition> done
+                        ? done.value().reopen(offsets, times)
+                        : Future.succeededFuture(
+                                new Outcome.Refused<Long>(((Outcome.Refused<HostedSharePartition>) found).refusal())))
+                .onSuccess(done -> {
+                    host.account();
+                    host.wake();
+                });
+    }
+
+    private HostedShareGroup host(String groupId) {
+        return hosts.computeIfAbsent(groupId, id -> new HostedShareGroup(id, services, this::forgetIfIdle));
+    }
+
+    /**
+     * Delays a session limit error by the fetch's maximum wait, because the client would otherwise retry immediately.
+     */
+    private Future<Outcome<ShareReply>> refuse(OperationError operationError, ShareFetchParams wishes) {
+        Outcome<ShareReply> answer = new Outcome.Refused<>(operationError);
+        if (operationError.reason() != Reason.SHARE_SESSION_LIMIT_REACHED || wishes.maxWaitMs() <= 0) {
+            return Future.succeededFuture(answer);
+        }
+        Promise<Outcome<ShareReply>> later = Promise.promise();
+        vertx.setTimer(wishes.maxWaitMs(), due -> later.complete(answer));
+        return later.future();
+    }
+
+    private Optional<OperationError> admit(HostedShareGroup host, ShareRequest request, boolean mayOpen) {
+        String who = "member " + request.memberId() + " of group " + request.groupId();
+        if (request.sessionEpoch() == ShareRequest.INITIAL) {
+            return mayOpen
+                    ? open(host, request, who)
+                    : refusal(
+                            Reason.INVALID_SHARE_SESSION_EPOCH,
+                            "A ShareAcknowledge request cannot open a share session (" + who + ").");
+        }
+        Optional<ShareSession> session = host.session(request.memberId());
+        if (session.isEmpty()) {
+            return refusal(
+                    Reason.SHARE_SESSION_NOT_FOUND, "No share session found for " + who + ". Open a new session.");
+        }
+        if (request.sessionEpoch() != ShareRequest.FINAL) {
+            Optional<OperationError> full = host.admit(request);
+            if (full.isPresent()) {
+                return full;
+            }
+            if (!session.get().claim(request.sessionEpoch())) {
+                return refusal(
+                        Reason.INVALID_SHARE_SESSION_EPOCH,
+                        "Share session epoch " + request.sessionEpoch() + " is invalid for " + who
+                                + ". Open a new session.");
+            }
+            session.get().update(request);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<OperationError> open(HostedShareGroup host, ShareRequest request, String who) {
+        if (!request.acknowledgements().isEmpty()) {
+            return refusal(
+                    Reason.INVALID_REQUEST,
+                    "A request that opens a share session cannot contain acknowledgements (" + who + ").");
+        }
+        Optional<OperationError> full = host.admit(request);
+        if (full.isPresent()) {
+            return full;
+        }
+        if (host.session(request.memberId()).isEmpty()) {
+            if (sessions.incrementAndGet() > maxSessions) {
+                sessions.decrementAndGet();
+                return refusal(
+                        Reason.SHARE_SESSION_LIMIT_REACHED,
+                        "This broker has reached its limit of " + maxSessions
+                                + " share sessions (group.share.max.share.sessions).");
+            }
+        }
+        ShareSession session = new ShareSession(request.connection());
+        session.update(request);
+        host.open(request.memberId(), request.client(), session);
+        return Optional.empty();
+    }
+
+    private static Optional<OperationError> refusal(Reason reason, String message) {
+        return Optional.of(new OperationError(reason, message));
+    }
+
+    /** Closes the session that the request opened, unless the member has opened a new one on another connection. */
+    void left(ShareRequest beginning) {
+        HostedShareGroup host = hosts.get(beginning.groupId());
+        boolean stillItsOwn = host != null
+                && host.session(beginning.memberId())
+                        .filter(session -> session.connection().equals(beginning.connection()))
+                        .isPresent();
+        if (stillItsOwn) {
+            close(beginning.groupId(), beginning.memberId());
+        }
+    }
+
+    /** Closes the session of a member that has left. */
+    void close(String groupId, String memberId) {
+        HostedShareGroup host = hosts.get(groupId);
+        if (host != null) {
+            if (host.close(memberId)) {
+                sessions.decrementAndGet();
+            }
+            forgetIfIdle(host);
+        }
+    }
+
+    /**
+     * Discards an idle group only after its state is persisted, because the next {@link HostedShareGroup} reloads that state.
+     */
+    private void forgetIfIdle(HostedShareGroup host) {
+        host.settled().onComplete(done -> {
+            if (host.isIdle()) {
+                hosts.remove(host.groupId(), host);
+                host.retire();
+            } else {
+                host.account();
+            }
+        });
+    }
+}

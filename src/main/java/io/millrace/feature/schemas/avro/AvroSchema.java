@@ -1,0 +1,127 @@
+package io.millrace.feature.schemas.avro;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.type.FramedPayload;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.schemas.type.JsonText;
+import io.millrace.feature.schemas.type.JsonTrees;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.RowFormat;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.feature.schemas.type.SchemaReference;
+import io.millrace.feature.schemas.type.SchemaType;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.apache.avro.Schema;
+
+/** A parsed Avro schema. */
+final class AvroSchema implements ParsedSchema {
+    private final Schema schema;
+    private final List<SchemaReference> references;
+    private final List<String> referenced;
+    private final String canonical;
+    private final AvroRows rows;
+
+    /**
+     * @param known the parsed schemas that this one references
+     * @param referenced the texts of those schemas
+     */
+    AvroSchema(Schema schema, List<Schema> known, List<SchemaReference> references, List<String> referenced) {
+        this.schema = schema;
+        this.references = references;
+        this.referenced = referenced;
+        this.canonical = text(schema, known);
+        this.rows = new AvroRows(schema);
+    }
+
+    /** Returns Avro's rendering of the schema, without the definitions of referenced schemas. */
+    @SuppressWarnings("deprecation") // No other API omits referenced definitions.
+    private static String text(Schema schema, List<Schema> referenced) {
+        return schema.toString(referenced, false);
+    }
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.AVRO;
+    }
+
+    @Override
+    public String canonical() {
+        return canonical;
+    }
+
+    @Override
+    public ParsedSchema normalized() {
+        List<SchemaReference> ordered =
+                references.stream().distinct().sorted(SchemaReference.ORDER).toList();
+        try {
+            String text = NormalForm.of(JsonTrees.parse(canonical)).toString();
+            return AvroParser.parse(text, ordered, referenced, false);
+        } catch (SchemaMismatchException impossible) {
+            throw new IllegalStateException("The canonical form of the schema is invalid: " + canonical, impossible);
+        }
+    }
+
+    @Override
+    public List<SchemaReference> references() {
+        return references;
+    }
+
+    @Override
+    public Optional<String> name() {
+        return schema.getType() == Schema.Type.RECORD ? Optional.of(schema.getFullName()) : Optional.empty();
+    }
+
+    @Override
+    public String formatted(String format) {
+        return format.equals("resolved") ? schema.toString() : canonical;
+    }
+
+    @Override
+    public List<String> problemsReading(ParsedSchema writer) {
+        return AvroCompatibility.problems(schema, ((AvroSchema) writer).schema);
+    }
+
+    @Override
+    public Outcome<String> decode(FramedPayload payload, JsonForm form) {
+        AvroInput input = new AvroInput(payload.payload());
+        try {
+            JsonText text = new JsonText();
+            new AvroJsonWriter(input, text.generator(), form).write(schema);
+            if (input.remaining() > 0) {
+                throw new SchemaMismatchException(input.remaining() + " trailing bytes after the value");
+            }
+            return Outcome.done(text.complete());
+        } catch (SchemaMismatchException | IOException unreadable) {
+            return Outcome.refused(
+                    Reason.INVALID_RECORD,
+                    "The data cannot be decoded with " + described() + ": "
+                            + EmbeddedMessage.ended(unreadable.getMessage()));
+        }
+    }
+
+    @Override
+    public Outcome<byte[]> encode(String json, JsonForm form) {
+        try {
+            JsonNode value = JsonTrees.parse(json);
+            return Outcome.done(new AvroJsonReader(form).read(schema, value));
+        } catch (SchemaMismatchException misfit) {
+            return Outcome.refused(
+                    Reason.INVALID_RECORD,
+                    "The value does not match " + described() + ": " + EmbeddedMessage.ended(misfit.getMessage()));
+        }
+    }
+
+    @Override
+    public RowFormat rows(FramedPayload payload) {
+        return rows;
+    }
+
+    private String described() {
+        return "the Avro schema " + schema.getFullName();
+    }
+}

@@ -1,0 +1,40 @@
+package io.millrace.feature.schemas.cli;
+
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.client.NodeOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import picocli.CommandLine.Mixin;
+
+/** A command's access to the schema registry, which any broker serves. Confined to its command. */
+final class Registry {
+    /** The subject does not exist or is not visible. */
+    private static final int SUBJECT_NOT_FOUND = 40401;
+
+    @Mixin
+    private NodeOptions http = new NodeOptions();
+
+    static String path(String subject) {
+        return "/subjects/" + BrokerHttpClient.escaped(subject);
+    }
+
+    BrokerHttpClient node() {
+        return http.node();
+    }
+
+    JsonObject ask(String path) throws InterruptedException {
+        return node().ask(path);
+    }
+
+    /**
+     * Returns the versions of a subject, optionally including soft-deleted ones. Empty if the subject does not exist.
+     */
+    List<Integer> versions(String subject, boolean withDeleted) throws InterruptedException {
+        BrokerHttpClient.Answer answer = node().send("GET", path(subject) + "/versions?deleted=" + withDeleted, "");
+        return answer.errorCode() == SUBJECT_NOT_FOUND
+                ? List.of()
+                : ((JsonArray) node().expect(answer))
+                        .stream().map(Integer.class::cast).toList();
+    }
+}

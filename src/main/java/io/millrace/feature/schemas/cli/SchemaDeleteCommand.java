@@ -1,0 +1,102 @@
+package io.millrace.feature.schemas.cli;
+
+import io.millrace.cli.client.BrokerHttpClient;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Confirmation;
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.cli.terminal.ExitCode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Deletes a subject or one of its versions, after showing the plan and asking for confirmation. */
+@Command(
+        name = "delete",
+        description = {
+            "Delete a subject or one of its versions. Prompts for confirmation.",
+            "By default this is a soft delete: the schema can still be looked up by ID until it is"
+                    + " deleted with --permanent."
+        })
+final class SchemaDeleteCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private Registry registry = new Registry();
+
+    @Parameters(paramLabel = "subject", description = "Name of the subject.")
+    private String subject = "";
+
+    @Option(names = "--version", paramLabel = "version", description = "Delete only this version.")
+    private Optional<Integer> version = Optional.empty();
+
+    @Option(
+            names = "--permanent",
+            description =
+                    "Delete permanently (hard delete). Records that use the schema can no longer be deserialized.")
+    private boolean permanent;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Skip the confirmation prompt.")
+    private boolean yes;
+
+    SchemaDeleteCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        List<Integer> seen = registry.versions(subject, false);
+        List<Integer> all = registry.versions(subject, true);
+        List<Integer> concerned = (permanent ? all : seen)
+                .stream()
+                        .filter(number -> version.isEmpty() || version.get().equals(number))
+                        .toList();
+        if (concerned.isEmpty()) {
+            throw CommandFailure.failed("Nothing to delete: " + subject + " has no matching version"
+                    + (all.isEmpty()
+                            ? "."
+                            : " that is still active. Use --permanent to remove soft-deleted versions."));
+        }
+        Confirmation.require(console, plan(concerned), yes);
+        String path = Registry.path(subject)
+                + version.map(number -> "/versions/" + number).orElse("");
+        if (concerned.stream().anyMatch(seen::contains)) {
+            delete(path);
+        }
+        if (permanent) {
+            delete(path + "?permanent=true");
+        }
+        console.say("Deleted " + DisplayFormat.count(concerned.size(), "version") + " of " + subject + ".");
+        return ExitCode.OK;
+    }
+
+    private void delete(String path) throws InterruptedException {
+        BrokerHttpClient node = registry.node();
+        node.expect(node.send("DELETE", path, ""));
+    }
+
+    private List<String> plan(List<Integer> versions) {
+        List<String> plan = new ArrayList<>();
+        plan.add(
+                permanent
+                        ? "These versions will be permanently deleted. Records that use them can no longer be deserialized:"
+                        : "These versions will be soft-deleted. Records that use them can still be deserialized:");
+        plan.add(
+                "  " + subject + ": " + DisplayFormat.count(versions.size(), "version") + " (" + shown(versions) + ")");
+        return plan;
+    }
+
+    private static String shown(List<Integer> versions) {
+        return versions.size() <= 10
+                ? String.join(", ", versions.stream().map(String::valueOf).toList())
+                : versions.get(0) + " to " + versions.get(versions.size() - 1);
+    }
+}

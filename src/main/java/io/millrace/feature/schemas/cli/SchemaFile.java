@@ -1,0 +1,133 @@
+package io.millrace.feature.schemas.cli;
+
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.Console;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.text.UnreadableTextException;
+import io.millrace.common.text.Utf8Transcoder;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Reads a schema file into a registry request. Confined to its command. */
+final class SchemaFile {
+    private static final Pattern REFERENCE = Pattern.compile("(.+)=(.+):(\\d+)");
+    private static final Map<String, String> TYPES =
+            Map.of("avsc", "AVRO", "avro", "AVRO", "proto", "PROTOBUF", "json", "JSON");
+
+    @Parameters(index = "0", paramLabel = "subject", description = "Name of the subject, such as orders-value.")
+    private String subject = "";
+
+    @Parameters(index = "1", paramLabel = "file", description = "Schema file, or - for standard input.")
+    private String file = "";
+
+    @Option(
+            names = "--type",
+            paramLabel = "type",
+            description = "Schema type: avro, protobuf or json. Default: detected from the file extension (.avsc,"
+                    + " .proto, .json), or avro.")
+    private Optional<String> type = Optional.empty();
+
+    @Option(
+            names = "--reference",
+            paramLabel = "name=subject:version",
+            description = "Reference to another registered schema. Repeatable.")
+    private List<String> references = List.of();
+
+    @Option(
+            names = "--normalize",
+            description = "Normalize the schema, ignoring insignificant differences such as property order.")
+    private boolean normalize;
+
+    String subject() {
+        return subject;
+    }
+
+    String query() {
+        return "?normalize=" + normalize;
+    }
+
+    String body(Console console) throws IOException {
+        JsonArray referred = new JsonArray();
+        references.forEach(reference -> referred.add(reference(reference)));
+        return new JsonObject()
+                .put("schema", text(console))
+                .put("schemaType", type())
+                .put("references", referred)
+                .encode();
+    }
+
+    private String type() {
+        String extension = file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+        return type.map(name -> name.toUpperCase(Locale.ROOT)).orElse(TYPES.getOrDefault(extension, "AVRO"));
+    }
+
+    private static JsonObject reference(String written) {
+        Matcher parts = REFERENCE.matcher(written);
+        if (!parts.matches()) {
+            throw CommandFailure.usage("Invalid --reference " + written
+                    + ". Expected name=subject:version, such as shop.Address=address-value:1.");
+        }
+        return new JsonObject()
+                .put("name", parts.group(1))
+                .put("subject", parts.group(2))
+                .put("version", Integer.parseInt(parts.group(3)));
+    }
+
+    /** Editors save text in various encodings. */
+    private String text(Console console) throws IOException {
+        byte[] bytes;
+        try {
+            bytes = file.equals("-")
+                    ? new BufferedInputStream(console.in()).readAllBytes()
+                    : Files.readAllBytes(Path.of(file));
+        } catch (NoSuchFileException missing) {
+            throw CommandFailure.usage("File " + file + " does not exist.", missing);
+        }
+        try {
+            Utf8Transcoder stream = Utf8Transcoder.ofText(Optional.empty());
+            ByteArrayOutputStream utf8 = new ByteArrayOutputStream();
+            utf8.write(stream.next(bytes));
+            utf8.write(stream.end());
+            String text = decoded(ByteBuffer.wrap(utf8.toByteArray()));
+            if (text.isBlank()) {
+                throw CommandFailure.usage(
+                        file.equals("-") ? "Standard input is empty. Expected a schema." : file + " is empty.");
+            }
+            return text;
+        } catch (UnreadableTextException unreadable) {
+            throw CommandFailure.usage(
+                    "Cannot read " + file + ": " + EmbeddedMessage.ended(unreadable.getMessage()), unreadable);
+        }
+    }
+
+    /** Legacy code pages cannot be told apart, so decoding them leniently would silently corrupt characters. */
+    private String decoded(ByteBuffer utf8) {
+        CharBuffer text = CharBuffer.allocate(utf8.remaining());
+        if (StandardCharsets.UTF_8.newDecoder().decode(utf8, text, true).isError()) {
+            long line = 1;
+            for (int index = 0; index < utf8.position(); index++) {
+                line += utf8.get(index) == '\n' ? 1 : 0;
+            }
+            throw CommandFailure.usage("Cannot read " + (file.equals("-") ? "standard input" : file) + ": line " + line
+                    + " is not valid UTF-8. Save the file as UTF-8.");
+        }
+        return text.flip().toString();
+    }
+}

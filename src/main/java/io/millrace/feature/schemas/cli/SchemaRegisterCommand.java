@@ -1,0 +1,40 @@
+package io.millrace.feature.schemas.cli;
+
+import io.millrace.cli.terminal.Console;
+import io.millrace.cli.terminal.ExitCode;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Registers a schema under a subject. */
+@Command(
+        name = "register",
+        description = {
+            "Register a schema as the next version of a subject, unless it is already registered.",
+            "  millrace schema register orders-value orders.avsc"
+        })
+final class SchemaRegisterCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Mixin
+    private Registry registry = new Registry();
+
+    @Mixin
+    private SchemaFile schema = new SchemaFile();
+
+    SchemaRegisterCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException, IOException {
+        String path = Registry.path(schema.subject()) + "/versions" + schema.query();
+        JsonObject registered =
+                (JsonObject) registry.node().expect(registry.node().send("POST", path, schema.body(console)));
+        console.say("The schema is registered as version " + registered.getInteger("version") + " of "
+                + schema.subject() + " with ID " + registered.getInteger("id") + ".");
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,190 @@
+package io.millrace.feature.schemas.coordinator;
+
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Denied;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Fault;
+import io.millrace.feature.schemas.coordinator.RegistryResult.Granted;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.Register;
+import io.millrace.feature.schemas.coordinator.SchemaCommand.Registered;
+import java.util.List;
+import java.util.Optional;
+
+/** Assigns IDs and versions to schemas. Part of the registry's state machine. */
+final class Registration {
+    /** Not every consumer could read a larger record with its default configs. */
+    private static final int MAX_RECORD_BYTES = 1_000_000;
+
+    private static final int MAX_IDS = 100_000;
+
+    private final SchemaCatalog catalog;
+    private final HeapAccount heap;
+    private final SchemaEventCodec codec = new SchemaEventCodec();
+
+    Registration(SchemaCatalog catalog, HeapAccount heap) {
+        this.heap = heap;
+        this.catalog = catalog;
+    }
+
+    RegistryResult<Registered> register(DecisionBuilder<SchemaEvent> decisionBuilder, Register command) {
+        SubjectName subject = command.subject();
+        SubjectVersions versions = catalog.versions(subject);
+        ContentKey content = ContentKey.of(subject, command.content());
+        Optional<SchemaVersion> known = versions.find(content, false)
+                .filter(version ->
+                        isWanted(command.id(), version.id()) && isWanted(command.version(), version.version()));
+        if (known.isPresent()) {
+            return new Granted<>(new Registered(known.get().id(), known.get().version()));
+        }
+        RegistryMode mode = catalog.settings().modeInForce(subject);
+        return modeComplaint(mode, command)
+                .or(() -> mode.takesIds() ? versionComplaint(command, versions) : complaint(command, versions))
+                .or(() -> idComplaint(command, content))
+                .or(() -> missingReference(command))
+                .<RegistryResult<Registered>>map(denied -> denied)
+                .orElseGet(() -> write(decisionBuilder, command, versions, content));
+    }
+
+    private static boolean isWanted(int wanted, int found) {
+        return wanted == SchemaCommand.ANY || wanted == found;
+    }
+
+    private static Optional<Denied<Registered>> modeComplaint(RegistryMode mode, Register command) {
+        if (mode.isReadOnly()) {
+            return Optional.of(new Denied<>(Fault.NOT_PERMITTED, readOnly(command.subject(), mode)));
+        }
+        if (command.id() == SchemaCommand.ANY && mode.takesIds()) {
+            return denied(
+                    Fault.NOT_PERMITTED,
+                    "Subject " + command.subject() + " is in " + mode
+                            + " mode, which requires an explicit schema ID. Set the id field, or change the mode to READWRITE.");
+        }
+        return command.id() == SchemaCommand.ANY || mode.takesIds()
+                ? Optional.empty()
+                : denied(
+                        Fault.NOT_PERMITTED,
+                        "Subject " + command.subject()
+                                + " is not in import mode, so the registry assigns schema IDs. Omit id=" + command.id()
+                                + ", or change the mode to IMPORT first.");
+    }
+
+    static String readOnly(SubjectName subject, RegistryMode mode) {
+        return (subject.isContext() ? "The registry" : "Subject " + subject) + " is in " + mode
+                + " mode. To allow changes, set another mode with PUT /mode.";
+    }
+
+    /** Runs the checks that apply to new schemas but not to imported ones. */
+    private Optional<Denied<Registered>> complaint(Register command, SubjectVersions versions) {
+        if (command.basis() != SchemaRegistry.basis(catalog, command.subject())) {
+            return denied(
+                    Fault.OUTDATED, "Subject " + command.subject() + " was modified after the compatibility check.");
+        }
+        int next = next(versions);
+        return isWanted(command.version(), next)
+                ? Optional.empty()
+                : denied(
+                        Fault.INVALID_SCHEMA,
+                        "The next version of subject " + command.subject() + " must be " + next + ", not "
+                                + command.version() + ".");
+    }
+
+    /** An import must not overwrite an active version. */
+    private static Optional<Denied<Registered>> versionComplaint(Register command, SubjectVersions versions) {
+        return versions.find(command.version())
+                .filter(version -> !version.deleted())
+                .flatMap(version -> denied(
+                        Fault.NOT_PERMITTED,
+                        "Version " + version.version() + " of subject " + version.subject()
+                                + " already exists with a different schema (ID " + version.id()
+                                + "). Delete that version first."));
+    }
+
+    /** An ID permanently identifies one schema. */
+    private Optional<Denied<Registered>> idComplaint(Register command, ContentKey content) {
+        String context = command.subject().context();
+        boolean taken = command.id() != SchemaCommand.ANY
+                && catalog.withId(context, command.id()).stream().anyMatch(version -> !version.holds(content));
+        if (taken) {
+            return denied(
+                    Fault.ID_DOES_NOT_MATCH,
+                    "Schema ID " + command.id() + " is already used by a different schema: "
+                            + where(context, command.id()) + ".");
+        }
+        return catalog.highestId(context) < MAX_IDS
+                        || command.id() != SchemaCommand.ANY
+                        || catalog.idOf(content) != null
+                ? Optional.empty()
+                : denied(
+                        Fault.NOT_PERMITTED,
+                        "Context '" + context + "' has reached the limit of " + MAX_IDS
+                                + " schema IDs. Use another context.");
+    }
+
+    private String where(String context, int id) {
+        SchemaVersion version = catalog.withId(context, id).get(0);
+        return "subject " + version.subject() + " version " + version.version();
+    }
+
+    /** References were resolved when the schema was parsed, but one may have been deleted since. */
+    private Optional<Denied<Registered>> missingReference(Register command) {
+        return command.content().references().stream()
+                .filter(reference -> catalog.versions(command.subject().sibling(reference.subject()))
+                        .find(reference.version())
+                        .filter(version -> !version.deleted())
+                        .isEmpty())
+                .findFirst()
+                .flatMap(reference -> denied(
+                        Fault.INVALID_SCHEMA,
+                        "Version " + reference.version() + " of subject " + reference.subject()
+                                + " not found for schema reference '" + reference.name() + "'."));
+    }
+
+    private static Optional<Denied<Registered>> denied(Fault fault, String message) {
+        return Optional.of(new Denied<>(fault, message));
+    }
+
+    private RegistryResult<Registered> write(
+            DecisionBuilder<SchemaEvent> decisionBuilder,
+            Register command,
+            SubjectVersions versions,
+            ContentKey content) {
+        SubjectName subject = command.subject();
+        Integer known = catalog.idOf(content);
+        int id = command.id() != SchemaCommand.ANY
+                ? command.id()
+                : known != null ? known : catalog.highestId(subject.context()) + 1;
+        int version = command.version() != SchemaCommand.ANY ? command.version() : next(versions);
+        SchemaEvent.Written written = new SchemaEvent.Written(subject, version, id, command.content(), false);
+        int sizeBytes = codec.valueBytes(written);
+        if (sizeBytes > MAX_RECORD_BYTES) {
+            return new Denied<>(
+                    Fault.TOO_LARGE,
+                    "The schema record is " + sizeBytes + " bytes, and the maximum is " + MAX_RECORD_BYTES
+                            + ". Split the schema and use schema references.");
+        }
+        if (!heap.admits(SchemaFootprint.of(SchemaVersion.of(written, -1)))) {
+            return new Denied<>(Fault.NOT_PERMITTED, heap.reject("register a schema under subject " + subject));
+        }
+        if (!catalog.hasContext(subject.context())) {
+            decisionBuilder.emit(new SchemaEvent.ContextKnown(subject.context(), true));
+        }
+        replaced(versions, id, version).forEach(old -> Deletion.remove(decisionBuilder, old));
+        decisionBuilder.emit(written);
+        return new Granted<>(new Registered(id, version));
+    }
+
+    private static int next(SubjectVersions versions) {
+        return versions.newest(true).map(SchemaVersion::version).orElse(0) + 1;
+    }
+
+    /**
+     * Returns the soft-deleted versions that re-registering the schema makes obsolete, except those that are
+     * referenced.
+     */
+    private List<SchemaVersion> replaced(SubjectVersions versions, int id, int version) {
+        return versions.all(true).stream()
+                .filter(old -> old.deleted() && old.id() == id && old.version() < version)
+                .filter(old -> catalog.referrers(old.subject(), old.version()).isEmpty())
+                .toList();
+    }
+}

@@ -1,0 +1,88 @@
+package io.millrace.feature.schemas.coordinator;
+
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.coordinator.Command;
+import io.millrace.coordinator.Coordinator;
+import io.millrace.coordinator.Decision;
+import io.millrace.coordinator.DecisionBuilder;
+import io.millrace.coordinator.ReplyToken;
+import io.millrace.coordinator.TimerKey;
+
+/**
+ * The coordinator of {@code _schemas}, and the only component that assigns IDs and versions. Schemas are parsed and
+ * checked for compatibility before they arrive here; {@link #basis} detects whether that check is still valid. All of
+ * its state is durable.
+ */
+public final class SchemaRegistry implements Coordinator<SchemaEvent> {
+    private final SchemaCatalog catalog = new SchemaCatalog();
+    private final Registration registration;
+    private final Deletion deletion = new Deletion(catalog);
+    private final SettingChanges changes;
+
+    /**
+     * Creates an empty registry.
+     *
+     * @param heap limits additions; the broker's replica of the catalog keeps it up to date
+     */
+    public SchemaRegistry(HeapAccount heap) {
+        this.registration = new Registration(catalog, heap);
+        this.changes = new SettingChanges(catalog, heap);
+    }
+
+    /**
+     * Returns a fingerprint of the inputs to a subject's compatibility check. If it changes, the check must be
+     * repeated.
+     */
+    public static long basis(SchemaCatalog catalog, SubjectName subject) {
+        return 31 * catalog.versions(subject).state()
+                + catalog.settings().configInForce(subject).hashCode();
+    }
+
+    @Override
+    public <R> Decision<SchemaEvent> decide(Command<R> command, ReplyToken<R> replyTo, long nowMs) {
+        DecisionBuilder<SchemaEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        decisionBuilder.answer(replyTo, answer(decisionBuilder, command));
+        return decisionBuilder.decision();
+    }
+
+    @SuppressWarnings("unchecked") // Each handler below returns the result type of its command.
+    private <R> R answer(DecisionBuilder<SchemaEvent> decisionBuilder, Command<R> command) {
+        return (R) rule(decisionBuilder, (SchemaCommand<?>) command);
+    }
+
+    private RegistryResult<?> rule(DecisionBuilder<SchemaEvent> decisionBuilder, SchemaCommand<?> command) {
+        if (command instanceof SchemaCommand.Register register) {
+            return registration.register(decisionBuilder, register);
+        } else if (command instanceof SchemaCommand.DeleteVersion delete) {
+            return deletion.delete(decisionBuilder, delete);
+        } else if (command instanceof SchemaCommand.DeleteSubject delete) {
+            return deletion.delete(decisionBuilder, delete);
+        } else if (command instanceof SchemaCommand.DeleteContext delete) {
+            return deletion.delete(decisionBuilder, delete);
+        } else if (command instanceof SchemaCommand.Configure configure) {
+            return changes.configure(decisionBuilder, configure);
+        } else if (command instanceof SchemaCommand.ForgetConfig forget) {
+            return changes.forget(decisionBuilder, forget);
+        } else if (command instanceof SchemaCommand.SetMode set) {
+            return changes.setMode(decisionBuilder, set);
+        }
+        return changes.forget(decisionBuilder, (SchemaCommand.ForgetMode) command);
+    }
+
+    @Override
+    public Decision<SchemaEvent> fire(TimerKey timer, long nowMs) {
+        throw new IllegalArgumentException("unexpected timer in the schema registry: " + timer);
+    }
+
+    @Override
+    public void apply(SchemaEvent event) {
+        catalog.apply(event, -1);
+    }
+
+    @Override
+    public Decision<SchemaEvent> loaded(long nowMs) {
+        DecisionBuilder<SchemaEvent> decisionBuilder = new DecisionBuilder<>(nowMs, this::apply);
+        SettingChanges.sweep(decisionBuilder, catalog);
+        return decisionBuilder.decision();
+    }
+}

@@ -1,0 +1,117 @@
+package io.millrace.feature.schemas.http;
+
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.feature.schemas.service.SchemaService;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.Set;
+
+/**
+ * Forwards registry writes from any broker to the registry leader, and retries on a leader change. The response is held
+ * until the local replica has applied the write, so that clients read their own writes. Thread-safe because it has no
+ * mutable state.
+ */
+final class RegistryLeader {
+    private static final long ATTEMPT_MS = 10_000;
+    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    private static final long PAUSE_MS = 50;
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final SchemaService schemas;
+    private final ForwardedRequests forwarded;
+
+    RegistryLeader(Vertx vertx, Clock clock, SchemaService schemas, ForwardedRequests forwarded) {
+        this.vertx = vertx;
+        this.clock = clock;
+        this.schemas = schemas;
+        this.forwarded = forwarded;
+    }
+
+    /**
+     * Returns a handler whose requests run on the leader.
+     *
+     * @param name the handler name, which is the same on every broker
+     * @param repeatable whether a request with an unknown outcome is safe to retry
+     */
+    ApiHandler byLeader(String name, boolean repeatable, ApiHandler handler) {
+        forwarded.register(name, handler);
+        return request -> send(name, repeatable, request, clock.nowNanos() + PATIENCE_NANOS)
+                .compose(reply -> schemas.current().map(known -> reply));
+    }
+
+    private Future<ApiReply> send(String name, boolean repeatable, ApiRequest request, long deadlineNanos) {
+        return schemas.leader()
+                .map(RegistryLeader::known)
+                .compose(leader -> forwarded.onNode(leader, name, request, ATTEMPT_MS))
+                .transform(attempt -> {
+                    Fate fate = attempt.succeeded() ? Fate.of(attempt.result()) : Fate.of(attempt.cause());
+                    boolean again = fate == Fate.NOT_DONE || (fate == Fate.UNKNOWN && repeatable);
+                    if (again && clock.nowNanos() < deadlineNanos) {
+                        return pause().compose(over -> send(name, repeatable, request, deadlineNanos));
+                    }
+                    if (fate == Fate.UNKNOWN) {
+                        return Future.failedFuture(
+                                new RequestRejectedException(
+                                        ProblemCode.REGISTRY_FORWARDING,
+                                        "The registry leader did not respond. Check whether the change was applied before you retry."));
+                    }
+                    return attempt.succeeded()
+                            ? Future.succeededFuture(attempt.result())
+                            : Future.failedFuture(attempt.cause());
+                });
+    }
+
+    private static int known(Outcome<Integer> leader) {
+        if (leader instanceof Outcome.Done<Integer> done) {
+            return done.value();
+        }
+        throw new RequestRejectedException(
+                ProblemCode.NO_REGISTRY_LEADER,
+                ((Outcome.Refused<Integer>) leader).refusal().message());
+    }
+
+    private Future<Void> pause() {
+        Promise<Void> over = Promise.promise();
+        vertx.setTimer(PAUSE_MS, timer -> over.complete());
+        return over.future();
+    }
+
+    /** The outcome of a forwarded request. */
+    private enum Fate {
+        /** The leader responded, with a result or an error. */
+        ANSWERED,
+        /** There was no leader, or the broker was no longer the leader. */
+        NOT_DONE,
+        /** The leader may have applied the request, but no response arrived. */
+        UNKNOWN;
+
+        private static final Set<Integer> CODES_NOT_DONE =
+                Set.of(ProblemCode.NO_REGISTRY_LEADER.code(), ProblemCode.NOT_READY.code());
+
+        static Fate of(ApiReply reply) {
+            boolean failed = reply.status() >= 500;
+            return failed && CODES_NOT_DONE.contains(reply.body().toJsonObject().getInteger("error_code"))
+                    ? NOT_DONE
+                    : ANSWERED;
+        }
+
+        static Fate of(Throwable failure) {
+            if (!(failure instanceof RequestRejectedException refused)) {
+                return ANSWERED;
+            }
+            ProblemCode code = refused.problem().code();
+            return code == ProblemCode.NODE_NOT_AVAILABLE
+                    ? UNKNOWN
+                    : CODES_NOT_DONE.contains(code.code()) ? NOT_DONE : ANSWERED;
+        }
+    }
+}

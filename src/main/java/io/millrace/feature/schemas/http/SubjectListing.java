@@ -1,0 +1,74 @@
+package io.millrace.feature.schemas.http;
+
+import static io.millrace.http.RequiredPermissions.ASKED_BY_RESOURCE;
+
+import io.millrace.feature.schemas.coordinator.SchemaCatalog;
+import io.millrace.feature.schemas.coordinator.SchemaVersion;
+import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.coordinator.SubjectVersions;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.RouteTable;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.feature.schemas.service.SchemaService;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Serves a paged list of subjects without schema text, for the admin API. The standard registry API has no such
+ * request. Thread-safe because it has no mutable state.
+ */
+final class SubjectListing {
+    private static final int USUAL_SIZE = 100;
+    private static final int MAX_SIZE = 10_000;
+
+    private final SchemaService schemas;
+
+    SubjectListing(SchemaService schemas) {
+        this.schemas = schemas;
+    }
+
+    void addTo(RouteTable.Builder routes) {
+        routes.get("/admin/subjects", ASKED_BY_RESOURCE, this::list, "search", "deleted", "page", "page_size");
+    }
+
+    private Future<ApiReply> list(ApiRequest request) {
+        String search = request.queryParameter("search").orElse("").toLowerCase(Locale.ROOT);
+        boolean deleted = request.querySwitch("deleted");
+        long page = request.queryNumber("page", 1, 1, Integer.MAX_VALUE);
+        long size = request.queryNumber("page_size", USUAL_SIZE, 1, MAX_SIZE);
+        return schemas.current().map(view -> {
+            List<SubjectName> found = view.catalog().subjects(SubjectName.EVERYWHERE, deleted).stream()
+                    .filter(subject ->
+                            subject.toString().toLowerCase(Locale.ROOT).contains(search))
+                    .filter(subject -> SubjectAccess.sees(request.rights(), subject))
+                    .toList();
+            JsonArray subjects = new JsonArray();
+            found.stream()
+                    .skip((page - 1) * size)
+                    .limit(size)
+                    .forEach(subject -> subjects.add(row(view.catalog(), subject)));
+            return ApiReply.json(new JsonObject()
+                    .put("total", found.size())
+                    .put("page", page)
+                    .put("page_size", size)
+                    .put("subjects", subjects));
+        });
+    }
+
+    private static JsonObject row(SchemaCatalog catalog, SubjectName subject) {
+        SubjectVersions versions = catalog.versions(subject);
+        SchemaVersion newest = versions.latest().or(() -> versions.newest(true)).orElseThrow();
+        return new JsonObject()
+                .put("subject", subject.toString())
+                .put("version", newest.version())
+                .put("id", newest.id())
+                .put("type", newest.type())
+                .put("versions", versions.all(newest.deleted()).size())
+                .put("deleted", newest.deleted())
+                .put("compatibility", catalog.settings().compatibility(subject).name());
+    }
+}

@@ -1,0 +1,111 @@
+package io.millrace.feature.schemas.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Copies JSON documents into nodes that count and limit accesses. A schema can evaluate a property several times at
+ * every nesting level, so a few lines can keep a validator busy indefinitely. Confined to one validation.
+ */
+final class CountedNodes extends JsonNodeFactory {
+    private static final long serialVersionUID = 1L;
+
+    /** Thrown when a document exceeds its access budget. */
+    static final class TooOften extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        TooOften() {
+            super("too many node visits", null, false, false);
+        }
+    }
+
+    private static final int LOOKS_BESIDE_SIZE = 50_000;
+    private static final int LOOKS_A_VALUE = 50;
+
+    private long left = LOOKS_BESIDE_SIZE;
+
+    JsonNode copy(JsonNode node) {
+        left += LOOKS_A_VALUE;
+        if (node.isObject()) {
+            ObjectNode object = new CountedObject(this);
+            node.properties().forEach(field -> object.set(field.getKey(), copy(field.getValue())));
+            return object;
+        }
+        if (node.isArray()) {
+            ArrayNode array = new CountedArray(this, node.size());
+            node.forEach(element -> array.add(copy(element)));
+            return array;
+        }
+        return node;
+    }
+
+    private void look() {
+        if (--left < 0) {
+            throw new TooOften();
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The warning comes from Jackson's own declarations.
+    private static final class CountedObject extends ObjectNode {
+        private static final long serialVersionUID = 1L;
+        private final transient CountedNodes nodes;
+
+        CountedObject(CountedNodes nodes) {
+            super(nodes);
+            this.nodes = nodes;
+        }
+
+        @Override
+        public JsonNode get(String name) {
+            nodes.look();
+            return super.get(name);
+        }
+
+        @Override
+        public Set<Map.Entry<String, JsonNode>> properties() {
+            nodes.look();
+            return super.properties();
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // The validator may still call it.
+        public Iterator<Map.Entry<String, JsonNode>> fields() {
+            nodes.look();
+            return super.fields();
+        }
+
+        @Override
+        public Iterator<String> fieldNames() {
+            nodes.look();
+            return super.fieldNames();
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The warning comes from Jackson's own declarations.
+    private static final class CountedArray extends ArrayNode {
+        private static final long serialVersionUID = 1L;
+        private final transient CountedNodes nodes;
+
+        CountedArray(CountedNodes nodes, int size) {
+            super(nodes, size);
+            this.nodes = nodes;
+        }
+
+        @Override
+        public JsonNode get(int index) {
+            nodes.look();
+            return super.get(index);
+        }
+
+        @Override
+        public Iterator<JsonNode> elements() {
+            nodes.look();
+            return super.elements();
+        }
+    }
+}

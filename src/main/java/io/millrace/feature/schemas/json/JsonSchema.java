@@ -1,0 +1,111 @@
+package io.millrace.feature.schemas.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.type.FramedPayload;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.feature.schemas.type.JsonTrees;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.RowFormat;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.feature.schemas.type.SchemaReference;
+import io.millrace.feature.schemas.type.SchemaType;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** A parsed JSON Schema. Its payloads are already JSON. */
+final class JsonSchema implements ParsedSchema {
+    private final String canonical;
+    private final JsonNode text;
+    private final Subschema root;
+    private final JsonValidator validator;
+    private final List<SchemaReference> references;
+    private final RowFormat rows;
+
+    JsonSchema(
+            String canonical,
+            JsonNode text,
+            Subschema root,
+            JsonValidator validator,
+            List<SchemaReference> references) {
+        this.canonical = canonical;
+        this.text = text;
+        this.root = root;
+        this.validator = validator;
+        this.references = references;
+        this.rows = new JsonRows(root);
+    }
+
+    @Override
+    public SchemaType type() {
+        return SchemaType.JSON;
+    }
+
+    @Override
+    public String canonical() {
+        return canonical;
+    }
+
+    @Override
+    public ParsedSchema normalized() {
+        List<SchemaReference> ordered =
+                references.stream().distinct().sorted(SchemaReference.ORDER).toList();
+        return new JsonSchema(SortedJson.of(text).toString(), text, root, validator, ordered);
+    }
+
+    @Override
+    public List<SchemaReference> references() {
+        return references;
+    }
+
+    @Override
+    public Optional<String> name() {
+        return Optional.of(text.path("title").asText()).filter(title -> !title.isEmpty());
+    }
+
+    @Override
+    public String formatted(String format) {
+        return canonical;
+    }
+
+    @Override
+    public List<String> problemsReading(ParsedSchema writer) {
+        return new JsonSchemaCompatibility().problems(root, ((JsonSchema) writer).root);
+    }
+
+    @Override
+    public Outcome<String> decode(FramedPayload payload, JsonForm form) {
+        String json =
+                StandardCharsets.UTF_8.decode(payload.payload().duplicate()).toString();
+        try {
+            JsonTrees.parse(json);
+            return Outcome.done(json);
+        } catch (SchemaMismatchException notJson) {
+            return Outcome.refused(
+                    Reason.INVALID_RECORD,
+                    "The data has a JSON schema but is not valid JSON: " + EmbeddedMessage.ended(notJson.getMessage()));
+        }
+    }
+
+    @Override
+    public RowFormat rows(FramedPayload payload) {
+        return rows;
+    }
+
+    @Override
+    public Outcome<byte[]> encode(String json, JsonForm form) {
+        try {
+            validator.check(JsonTrees.parse(json));
+            return Outcome.done(json.strip().getBytes(StandardCharsets.UTF_8));
+        } catch (SchemaMismatchException misfit) {
+            return Outcome.refused(
+                    Reason.INVALID_RECORD,
+                    "The value does not match the JSON schema"
+                            + name().map(title -> " " + title).orElse("") + ": "
+                            + EmbeddedMessage.ended(misfit.getMessage()));
+        }
+    }
+}

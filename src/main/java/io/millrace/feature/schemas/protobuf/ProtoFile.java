@@ -1,0 +1,108 @@
+package io.millrace.feature.schemas.protobuf;
+
+import java.util.List;
+
+/**
+ * The syntax tree of a {@code .proto} file. Comments are dropped, names are unresolved, and source order is preserved.
+ * Immutable.
+ *
+ * @param syntax {@code proto2}, {@code proto3}, an edition such as {@code 2023}, or empty if the file declares none
+ * @param packageName empty if there is none
+ */
+record ProtoFile(
+        String syntax,
+        String packageName,
+        List<Import> imports,
+        List<Option> options,
+        List<Message> messages,
+        List<Enumeration> enums,
+        List<Extend> extensions,
+        List<Service> services) {
+
+    static final String PROTO2 = "proto2";
+    static final String PROTO3 = "proto3";
+
+    /** The largest field number. */
+    static final int MAX_NUMBER = (1 << 29) - 1;
+
+    boolean hasEdition() {
+        return !syntax.isEmpty() && Character.isDigit(syntax.charAt(0));
+    }
+
+    /** An import statement. */
+    record Import(String path, Kind kind) {
+        enum Kind {
+            PLAIN,
+            PUBLIC,
+            WEAK
+        }
+    }
+
+    /** @param name the option name, including any parentheses */
+    record Option(String name, Value value) {}
+
+    /** An option value. */
+    sealed interface Value {
+        /** A string literal. */
+        record Text(String text) implements Value {}
+
+        /** A signed number or an identifier. */
+        record Word(String word) implements Value {}
+
+        /** A message literal in braces, with its fields in source order. */
+        record Fields(List<Option> fields) implements Value {}
+
+        record Elements(List<Value> values) implements Value {}
+    }
+
+    record Message(
+            String name,
+            List<Reserved> reserved,
+            List<Option> options,
+            List<Field> fields,
+            List<Oneof> oneofs,
+            List<Group> groups,
+            List<ExtensionRange> extensionRanges,
+            List<Extend> extensions,
+            List<Message> messages,
+            List<Enumeration> enums) {}
+
+    /**
+     * @param label the label as written, or empty
+     * @param place the declaration order in the message, counting groups and {@code oneof} members
+     */
+    record Field(String label, String type, String name, int number, List<Option> options, int place) {
+        boolean isMap() {
+            return type.startsWith("map<");
+        }
+    }
+
+    record Oneof(String name, List<Option> options, List<Field> fields, List<Group> groups) {}
+
+    /** A group, which declares a field and its message type together. */
+    record Group(String label, int number, Message message, List<Option> options, int place) {}
+
+    /** One {@code reserved} statement. */
+    record Reserved(List<Range> ranges, List<String> names) {}
+
+    record ExtensionRange(List<Range> ranges, List<Option> options) {}
+
+    /** @param isSingle whether it is written as one number */
+    record Range(int first, int last, boolean isSingle) {}
+
+    record Extend(String name, List<Field> fields, List<Group> groups) {}
+
+    record Enumeration(String name, List<Reserved> reserved, List<Option> options, List<Constant> constants) {}
+
+    record Constant(String name, int number, List<Option> options) {}
+
+    record Service(String name, List<Option> options, List<Method> methods) {}
+
+    record Method(
+            String name,
+            boolean streamsRequests,
+            String request,
+            boolean streamsAnswers,
+            String answer,
+            List<Option> options) {}
+}

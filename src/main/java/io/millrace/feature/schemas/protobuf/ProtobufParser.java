@@ -1,0 +1,65 @@
+package io.millrace.feature.schemas.protobuf;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.millrace.feature.schemas.type.ReferenceLookup;
+import io.millrace.feature.schemas.type.ReferencedSchemas;
+import io.millrace.feature.schemas.type.SchemaMismatchException;
+import io.millrace.feature.schemas.type.SchemaText;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Parses Protobuf schemas from {@code .proto} text or from Base64 descriptors, which some clients register. Stateless.
+ */
+public final class ProtobufParser {
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/\\s]{4,}={0,2}\\s*");
+    private static final String PATH = "default";
+
+    private ProtobufParser() {}
+
+    /**
+     * Parses a schema.
+     *
+     * @param strict whether to enforce the rules of {@code protoc}
+     */
+    public static ParsedSchema parse(SchemaText text, ReferenceLookup lookup, boolean strict)
+            throws SchemaMismatchException {
+        Map<String, FileDescriptor> referenced = new HashMap<>();
+        for (Map.Entry<String, SchemaText> reference :
+                ReferencedSchemas.of(text, lookup).entrySet()) {
+            ProtoFile file = file(reference.getValue().text());
+            try {
+                referenced.put(reference.getKey(), ProtoLinker.link(reference.getKey(), file, referenced));
+            } catch (SchemaMismatchException misfit) {
+                throw new SchemaMismatchException("in reference " + reference.getKey() + ": " + misfit.getMessage());
+            }
+        }
+        ProtoFile file = file(text.text());
+        FileDescriptor linked = ProtoLinker.link(PATH, file, referenced);
+        if (strict) {
+            ProtoChecks.check(linked);
+        }
+        return new ProtobufSchema(file, linked, text.references(), Map.copyOf(referenced), ProtoText.of(file));
+    }
+
+    private static ProtoFile file(String text) throws SchemaMismatchException {
+        if (text.isBlank()) {
+            throw new SchemaMismatchException("the schema is empty");
+        }
+        if (!BASE64.matcher(text).matches()) {
+            return ProtoParser.parse(text);
+        }
+        try {
+            byte[] bytes = Base64.getMimeDecoder().decode(text);
+            return new DescriptorReader(FileDescriptorProto.parseFrom(bytes)).read();
+        } catch (IllegalArgumentException | InvalidProtocolBufferException neither) {
+            throw new SchemaMismatchException(
+                    "the schema is neither a .proto file nor a Base64-encoded FileDescriptorProto");
+        }
+    }
+}

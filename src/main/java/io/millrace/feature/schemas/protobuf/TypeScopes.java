@@ -1,0 +1,10 @@
+package io.millrace.feature.schemas.protobuf;
+
+/** Builds the fully qualified names of declarations in a package or message. Stateless. */
+final class TypeScopes {
+    private TypeScopes() {}
+
+    static String inside(String scope, String name) {
+        return scope.isEmpty() ? name : scope + "." + name;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Protobuf support. Parses {@code .proto} text into descriptors, which Google's library links and uses to read records.
+ * Loaded with the first Protobuf schema. May use feature.schemas.type and common.
+ */
+@NullMarked
+package io.millrace.feature.schemas.protobuf;
+
+import org.jspecify.annotations.NullMarked;

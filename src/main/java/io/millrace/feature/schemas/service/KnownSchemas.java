@@ -1,0 +1,97 @@
+package io.millrace.feature.schemas.service;
+
+import io.millrace.common.Outcome;
+import io.millrace.feature.schemas.coordinator.SchemaVersion;
+import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks up schemas in this broker's replica of the registry. Stateless and thread-safe. */
+final class KnownSchemas implements SchemaLookup {
+    private static final Logger log = LoggerFactory.getLogger(KnownSchemas.class);
+
+    private final SchemaRegistryReplica copy;
+    private final ParsedSchemas parsed;
+    private final Predicate<SubjectName> subjects;
+
+    KnownSchemas(SchemaRegistryReplica copy, ParsedSchemas parsed) {
+        this(copy, parsed, subject -> true);
+    }
+
+    private KnownSchemas(SchemaRegistryReplica copy, ParsedSchemas parsed, Predicate<SubjectName> subjects) {
+        this.subjects = subjects;
+        this.copy = copy;
+        this.parsed = parsed;
+    }
+
+    @Override
+    public SchemaLookup seenBy(Predicate<SubjectName> some) {
+        return new KnownSchemas(copy, parsed, subjects.and(some));
+    }
+
+    private Optional<SchemaVersion> first(List<SchemaVersion> versions) {
+        for (SchemaVersion version : versions) { // Called for each record.
+            if (subjects.test(version.subject())) {
+                return Optional.of(version);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<SchemaVersion> withId(int id) {
+        return first(copy.catalog().withId(SubjectName.DEFAULT_CONTEXT, id));
+    }
+
+    @Override
+    public Optional<ParsedSchema> known(int id) {
+        return withId(id).flatMap(parsed::atHand);
+    }
+
+    @Override
+    public Future<Optional<ParsedSchema>> find(int id) {
+        return find(() -> withId(id));
+    }
+
+    @Override
+    public Future<Optional<ParsedSchema>> find(UUID guid) {
+        return find(() -> first(copy.catalog().withGuid(guid)));
+    }
+
+    private Future<Optional<ParsedSchema>> find(Supplier<Optional<SchemaVersion>> version) {
+        return version.get()
+                .map(Future::succeededFuture)
+                .orElseGet(() -> copy.catchUp().map(caughtUp -> version.get().orElse(null)))
+                .compose(found -> found == null ? Future.succeededFuture(Optional.empty()) : parse(found));
+    }
+
+    private Future<Optional<ParsedSchema>> parse(SchemaVersion version) {
+        return parsed.of(version)
+                .map(outcome -> outcome instanceof Outcome.Done<ParsedSchema> done
+                        ? Optional.of(done.value())
+                        : Optional.<ParsedSchema>empty())
+                .otherwise(failure -> {
+                    log.warn("Failed to read schema {}", version, failure);
+                    return Optional.empty();
+                });
+    }
+
+    @Override
+    public Future<Optional<Latest>> latest(String subject) {
+        return copy.catchUp()
+                .map(caughtUp -> Optional.of(SubjectName.of(subject))
+                        .filter(subjects)
+                        .flatMap(name -> copy.catalog().versions(name).latest()))
+                .compose(latest -> latest.isEmpty()
+                        ? Future.succeededFuture(Optional.empty())
+                        : parse(latest.get())
+                                .map(found -> found.map(schema -> new Latest(
+                                        latest.get().id(), latest.get().version(), schema))));
+    }
+}

@@ -1,0 +1,35 @@
+package io.millrace.feature.schemas.service;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.GroupConfig.InternalTopic;
+import io.millrace.metadata.service.InternalTopicService;
+import io.vertx.core.Future;
+
+/** Creates {@code _schemas} for the first schema and finds its leader. Thread-safe because it has no mutable state. */
+final class RegistryTopic {
+    private final SchemaLog log;
+    private final InternalTopicService topics;
+    private final InternalTopic wanted;
+
+    RegistryTopic(SchemaLog log, InternalTopicService topics, InternalTopic wanted) {
+        this.log = log;
+        this.topics = topics;
+        this.wanted = wanted;
+    }
+
+    Future<Outcome<Integer>> leader() {
+        return topics.ensure(SchemaLog.TOPIC, wanted).map(outcome -> {
+            if (outcome instanceof Outcome.Refused<TopicRegistration> refused) {
+                OperationError why = refused.refusal();
+                return Outcome.refused(why.reason(), SchemaLog.TOPIC + " could not be created: " + why.message());
+            }
+            return log.leader()
+                    .<Outcome<Integer>>map(Outcome::done)
+                    .orElseGet(() -> Outcome.refused(
+                            Reason.LEADER_NOT_AVAILABLE, SchemaLog.TOPIC + " currently has no leader."));
+        });
+    }
+}

@@ -1,0 +1,125 @@
+package io.millrace.feature.schemas.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.FetchedPartition;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads {@code _schemas} from its leader, on any broker. Stateless and thread-safe. */
+public final class SchemaLog {
+    /** The registry's topic. It has the conventional name, so that another registry's topic is picked up. */
+    public static final String TOPIC = InternalTopics.SCHEMAS;
+
+    private static final int PATIENCE_MS = 3_000;
+    private static final int READ_BYTES = 1 << 20;
+
+    private final FetchService own;
+    private final HostedPartitions partitions;
+    private final ClusterView cluster;
+    private final PeerCalls peers;
+    private final int nodeId;
+
+    public SchemaLog(FetchService own, HostedPartitions partitions, ClusterView cluster, PeerCalls peers, int nodeId) {
+        this.own = own;
+        this.partitions = partitions;
+        this.cluster = cluster;
+        this.peers = peers;
+        this.nodeId = nodeId;
+    }
+
+    /** Starts serving requests from other brokers. */
+    public Future<Void> serve() {
+        return peers.serve(SchemaLogRpc.KIND, this::readHere);
+    }
+
+    Optional<TopicRegistration> topic() {
+        return cluster.image().topic(TOPIC);
+    }
+
+    /** Returns the broker that assigns IDs; empty if the topic does not exist or has no leader. */
+    Optional<Integer> leader() {
+        return topic().map(topic -> topic.partitions().get(0))
+                .filter(partition -> partition.hasLeader())
+                .map(partition -> partition.leader());
+    }
+
+    int nodeId() {
+        return nodeId;
+    }
+
+    /** Reads committed batches from an offset, waiting at most {@code maxWaitMs} for the first. */
+    Future<Outcome<SchemaLogRpc.Found>> read(long offset, int maxWaitMs) {
+        return ask(new SchemaLogRpc.Question(offset, READ_BYTES, maxWaitMs));
+    }
+
+    /** Returns the high watermark. */
+    Future<Outcome<Long>> end() {
+        return ask(new SchemaLogRpc.Question(SchemaLogRpc.AT_END, 1, 0))
+                .map(outcome -> outcome.map(SchemaLogRpc.Found::highWatermark));
+    }
+
+    /** Reads the batch that contains an offset. */
+    Future<Outcome<SchemaLogRpc.Found>> readOne(long offset) {
+        return ask(new SchemaLogRpc.Question(offset, 1, 0));
+    }
+
+    private Future<Outcome<SchemaLogRpc.Found>> ask(SchemaLogRpc.Question question) {
+        Optional<Integer> leader = leader();
+        if (leader.isEmpty()) {
+            return Future.succeededFuture(
+                    Outcome.refused(Reason.LEADER_NOT_AVAILABLE, TOPIC + " currently has no leader. Retry shortly."));
+        }
+        return leader.get() == nodeId
+                ? readHere(question)
+                : peers.call(leader.get(), SchemaLogRpc.KIND, question, question.maxWaitMs() + PATIENCE_MS);
+    }
+
+    private Future<Outcome<SchemaLogRpc.Found>> readHere(SchemaLogRpc.Question question) {
+        Optional<HostedPartition> hosted = topic().flatMap(topic -> partitions.find(topic.id(), 0));
+        if (hosted.isEmpty()) {
+            return Future.succeededFuture(
+                    Outcome.refused(Reason.NOT_LEADER, "Broker " + nodeId + " has no replica of " + TOPIC + "."));
+        }
+        PartitionSnapshot snapshot = hosted.get().snapshot();
+        long from = question.offset() == SchemaLogRpc.AT_END
+                ? snapshot.highWatermark().offset()
+                : Math.max(question.offset(), snapshot.logStartOffset());
+        PartitionRead read = new PartitionRead(topic().orElseThrow().id(), TOPIC, 0, from, question.maxBytes(), -1, -1);
+        return own.fetch(new FetchCommand(
+                        FetchIsolation.HIGH_WATERMARK, 1, question.maxBytes(), question.maxWaitMs(), List.of(read)))
+                .map(outcomes -> inMemory(outcomes.get(0)));
+    }
+
+    /** Copies the fetched batches into memory and closes the slice. */
+    private static Outcome<SchemaLogRpc.Found> inMemory(Outcome<FetchedPartition> outcome) {
+        if (!(outcome instanceof Outcome.Done<FetchedPartition> done)) {
+            return outcome.map(unused -> SchemaLogRpc.Found.NOTHING);
+        }
+        try (RecordSlice slice = done.value().records()) {
+            ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
+            int count = 1;
+            while (bytes.hasRemaining() && count > 0) {
+                count = slice.read(bytes, bytes.position());
+            }
+            return Outcome.done(new SchemaLogRpc.Found(done.value().highWatermark(), bytes.flip()));
+        } catch (IOException failure) {
+            return Outcome.refused(Reason.STORAGE_ERROR, "Failed to read " + TOPIC + ": " + failure.getMessage());
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.millrace.feature.schemas.service;
+
+import io.millrace.feature.schemas.coordinator.SubjectName;
+import io.millrace.feature.schemas.type.ParsedSchema;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** Looks up the writer schemas of records in the default context. Implementations must be thread-safe. */
+public interface SchemaLookup {
+    /** Returns a cached schema without waiting; empty if it must be fetched first or does not exist. */
+    Optional<ParsedSchema> known(int id);
+
+    /**
+     * Returns the schema with an ID; empty if it does not exist or is unreadable. Concurrent lookups of an unknown ID
+     * share one request.
+     */
+    Future<Optional<ParsedSchema>> find(int id);
+
+    /** Returns the schema with a GUID, which newer clients put in record headers. */
+    Future<Optional<ParsedSchema>> find(UUID guid);
+
+    /** Returns the latest version of a subject, for writers; empty if the subject does not exist. */
+    Future<Optional<Latest>> latest(String subject);
+
+    /** Returns a lookup restricted to the given subjects. An ID that belongs only to other subjects is not found. */
+    SchemaLookup seenBy(Predicate<SubjectName> subjects);
+
+    /** The newest version of a subject. Immutable. */
+    record Latest(int id, int version, ParsedSchema schema) {}
+}

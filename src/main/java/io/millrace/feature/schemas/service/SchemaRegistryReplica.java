@@ -1,0 +1,223 @@
+package io.millrace.feature.schemas.service;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.feature.schemas.coordinator.SchemaCatalog;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This broker's in-memory replica of the registry. It follows {@code _schemas} from first use. The catalog may be
+ * slightly stale, so callers that must see earlier writes catch up first.
+ *
+ * <p>Owned by one context. Any thread may read {@link #catalog}; log slices are applied to it one at a time, on a
+ * worker.
+ */
+final class SchemaRegistryReplica {
+    private static final Logger log = LoggerFactory.getLogger(SchemaRegistryReplica.class);
+
+    private static final int NEWS_WAIT_MS = 10_000;
+    private static final long RETRY_MS = 100;
+    private static final long PATIENCE_MS = 5_000;
+
+    private final Vertx vertx;
+    private final Context context;
+    private final WorkerExecutor workers;
+    private final SchemaLog schemas;
+    private final HeapAccount heap;
+
+    private volatile SchemaCatalog catalog = new SchemaCatalog();
+
+    /** Read by any thread, written on the context. */
+    private volatile @Nullable TopicId followed;
+
+    private long nextOffset;
+    /** Incremented for each log that is followed, to detect responses for an earlier one. */
+    private int turn;
+
+    private final List<Waiter> arriving = new ArrayList<>();
+    private final List<Waiter> waiting = new ArrayList<>();
+    private boolean asking;
+
+    private static final class Waiter {
+        private final Promise<Boolean> caughtUp;
+        private long offset = Long.MAX_VALUE;
+
+        Waiter(Promise<Boolean> caughtUp) {
+            this.caughtUp = caughtUp;
+        }
+    }
+
+    SchemaRegistryReplica(Vertx vertx, WorkerExecutor workers, SchemaLog schemas, HeapAccount heap) {
+        this.heap = heap;
+        this.vertx = vertx;
+        this.context = ((ContextInternal) vertx.getOrCreateContext()).unwrap();
+        this.workers = workers;
+        this.schemas = schemas;
+    }
+
+    /** Returns the catalog. Do not cache it: it is replaced when the topic is recreated. */
+    SchemaCatalog catalog() {
+        return catalog;
+    }
+
+    /** Starts following the current topic, unless it is already followed. */
+    private void follow() {
+        TopicId topic = topic();
+        if (!Objects.equals(topic, followed)) {
+            followed = topic;
+            begin();
+        }
+    }
+
+    private @Nullable TopicId topic() {
+        return schemas.topic().map(TopicRegistration::id).orElse(null);
+    }
+
+    private void begin() {
+        turn++;
+        nextOffset = 0;
+        catalog = new SchemaCatalog();
+        account();
+        if (followed != null) {
+            read(turn);
+        }
+    }
+
+    private void read(int ofTurn) {
+        follow();
+        if (ofTurn != turn) {
+            return;
+        }
+        schemas.read(nextOffset, NEWS_WAIT_MS)
+                .onComplete(answer -> context.runOnContext(ignored -> {
+                    if (ofTurn == turn) {
+                        take(
+                                ofTurn,
+                                answer.succeeded()
+                                        ? answer.result()
+                                        : Outcome.refused(Reason.UNKNOWN_SERVER_ERROR, "" + answer.cause()));
+                    }
+                }));
+    }
+
+    private void take(int ofTurn, Outcome<SchemaLogRpc.Found> answer) {
+        if (!(answer instanceof Outcome.Done<SchemaLogRpc.Found> done)) {
+            Reason reason =
+                    ((Outcome.Refused<SchemaLogRpc.Found>) answer).refusal().reason();
+            if (reason == Reason.OFFSET_OUT_OF_RANGE) {
+                log.warn(
+                        "{} now ends before offset {}, which was already read. Reloading it from the beginning",
+                        SchemaLog.TOPIC,
+                        nextOffset);
+                begin();
+            } else {
+                vertx.setTimer(RETRY_MS, timer -> read(ofTurn));
+            }
+            return;
+        }
+        SchemaLogRpc.Found found = done.value();
+        if (!found.batches().hasRemaining()) {
+            advance(
+                    ofTurn,
+                    Math.max(nextOffset, found.highWatermark())); // The offsets in between were removed by compaction.
+            return;
+        }
+        SchemaCatalog target = catalog;
+        long from = nextOffset;
+        workers.executeBlocking(() -> SchemaRecords.read(found.batches(), from, target::apply))
+                .onComplete(applied -> context.runOnContext(ignored -> {
+                    if (applied.failed()) {
+                        log.error("Failed to read {}. Retrying", SchemaLog.TOPIC, applied.cause());
+                        vertx.setTimer(PATIENCE_MS, timer -> read(ofTurn));
+                    } else if (ofTurn == turn) {
+                        advance(ofTurn, applied.result());
+                    }
+                }));
+    }
+
+    private void advance(int ofTurn, long offset) {
+        nextOffset = offset;
+        account();
+        wake();
+        read(ofTurn);
+    }
+
+    /** Counts the catalog twice: any broker can become the registry's coordinator, which has a catalog of its own. */
+    private void account() {
+        heap.add(2 * catalog.heapBytes() - heap.usedBytes());
+    }
+
+    private void wake() {
+        waiting.removeIf(waiter -> {
+            boolean reached = waiter.offset <= nextOffset;
+            if (reached) {
+                waiter.caughtUp.tryComplete(true);
+            }
+            return reached || waiter.caughtUp.future().isComplete();
+        });
+    }
+
+    // ---- catching up
+
+    /**
+     * Waits until this replica has everything that was committed at the time of the call.
+     *
+     * @return whether it caught up; false if the log was unreadable for too long
+     */
+    Future<Boolean> catchUp() {
+        if (followed == null && topic() == null) {
+            return Future.succeededFuture(true);
+        }
+        Promise<Boolean> caughtUp = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        long timer = vertx.setTimer(PATIENCE_MS, late -> caughtUp.tryComplete(false));
+        context.runOnContext(ignored -> {
+            follow();
+            if (followed == null) {
+                caughtUp.tryComplete(true);
+            } else {
+                arriving.add(new Waiter(caughtUp));
+                askForEnd();
+            }
+        });
+        return caughtUp.future().onComplete(done -> vertx.cancelTimer(timer));
+    }
+
+    /** Keeps one request in flight, shared by all callers that were waiting when it was sent. */
+    private void askForEnd() {
+        if (asking || arriving.isEmpty()) {
+            return;
+        }
+        asking = true;
+        List<Waiter> group = List.copyOf(arriving);
+        arriving.clear();
+        schemas.end()
+                .onComplete(answer -> context.runOnContext(ignored -> {
+                    asking = false;
+                    if (answer.succeeded() && answer.result() instanceof Outcome.Done<Long> end) {
+                        group.forEach(waiter -> waiter.offset = end.value());
+                        waiting.addAll(group);
+                        wake();
+                        askForEnd();
+                    } else {
+                        group.stream()
+                                .filter(waiter -> !waiter.caughtUp.future().isComplete())
+                                .forEach(arriving::add);
+                        vertx.setTimer(RETRY_MS, timer -> askForEnd());
+                    }
+                }));
+    }
+}

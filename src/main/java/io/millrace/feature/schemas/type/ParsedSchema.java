@@ -1,0 +1,59 @@
+package io.millrace.feature.schemas.type;
+
+import io.millrace.common.Outcome;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A parsed schema. Immutable and thread-safe.
+ *
+ * <ol>
+ * <li>Invalid user input or record data never causes an unchecked exception. It is reported with a user-facing message.
+ * <li>The time and memory of each call are bounded by the sizes of the schema and the input.
+ * </ol>
+ */
+public interface ParsedSchema {
+    SchemaType type();
+
+    /**
+     * Returns the canonical text, which defines schema identity and is what the registry stores and serves. Parsing it
+     * yields this schema again.
+     */
+    String canonical();
+
+    /** Returns the schema without insignificant differences such as property order, for {@code normalize=true}. */
+    ParsedSchema normalized();
+
+    /** Returns the references that it was parsed with, in their original order. */
+    List<SchemaReference> references();
+
+    /** Returns the fully qualified name of its record or message, if it has one. */
+    Optional<String> name();
+
+    /**
+     * Returns the text in a format that clients can request: {@code resolved} inlines references (Avro), and {@code
+     * serialized} is a Base64 FileDescriptorProto (Protobuf). Any other format returns {@link #canonical}.
+     */
+    String formatted(String format);
+
+    /**
+     * Returns the reasons why this schema cannot read data written with {@code writer}, each naming a path. The list is
+     * bounded, and empty if the schemas are compatible.
+     */
+    List<String> problemsReading(ParsedSchema writer);
+
+    /** Decodes a key or value that was written with this schema to JSON. */
+    Outcome<String> decode(FramedPayload payload, JsonForm form);
+
+    /**
+     * Returns the format that converts payloads like this one to table rows. Throws if the payload's type cannot be
+     * determined.
+     */
+    RowFormat rows(FramedPayload payload) throws SchemaMismatchException;
+
+    /**
+     * Encodes a JSON value to the bytes that follow the schema ID ({@link WireFormat#withId}). An error says what does
+     * not match, and where.
+     */
+    Outcome<byte[]> encode(String json, JsonForm form);
+}

@@ -1,0 +1,147 @@
+package io.millrace.feature.search.query;
+
+import java.util.ArrayDeque;
+
+/**
+ * Scans a partition backward from its end to an offset, one window at a time. A log can only be read forward, so each
+ * window is read completely and its matches are then emitted in reverse. Windows start on batch boundaries, so that no
+ * batch is decompressed twice, and their size adapts to a target number of bytes.
+ *
+ * <p>Owned by the search's event loop. Memory is bounded: a window whose matches are too large is discarded and halved.
+ */
+final class BackwardScan extends PartitionScan {
+    static final long FIRST_WINDOW_OFFSETS = 64;
+    static final int MAX_WINDOW_BYTES = 1 << 20;
+
+    private static final long TARGET_BYTES = 256 << 10;
+    /**
+     * Matches are held as JSON, which can be larger than the records, so they may take this multiple of the target
+     * size.
+     */
+    private static final int MATCHES_TO_READ = 2;
+
+    private static final long MAX_WINDOW_OFFSETS = 1 << 20;
+    private static final int MAX_GROWTH = 8;
+
+    private final ArrayDeque<Match> gathered = new ArrayDeque<>();
+    private final long wantedMatches;
+    private long lowest;
+    private long upper;
+    private long windowFrom;
+    private long windowOffsets = FIRST_WINDOW_OFFSETS;
+    private boolean halved;
+    private long gatheredBytes;
+    private long scannedBytes;
+    private long oldestMs = Long.MAX_VALUE;
+
+    /**
+     * Creates a scan positioned at the end.
+     *
+     * @param wantedMatches the match limit; only this many of a window's last matches are kept
+     */
+    BackwardScan(int partition, long lowestInclusive, long endExclusive, long wantedMatches) {
+        super(partition, SearchOrder.NEWEST, lowestInclusive);
+        this.lowest = lowestInclusive;
+        this.upper = Math.max(endExclusive, lowestInclusive);
+        this.wantedMatches = wantedMatches;
+        openWindow();
+    }
+
+    private void openWindow() {
+        windowFrom = Math.max(lowest, upper - windowOffsets);
+        restartWindow();
+    }
+
+    private void restartWindow() {
+        next = windowFrom;
+        gathered.clear();
+        gatheredBytes = 0;
+        scannedBytes = 0;
+        oldestMs = Long.MAX_VALUE;
+    }
+
+    @Override
+    boolean done() {
+        return upper <= lowest;
+    }
+
+    @Override
+    long wantedTo() {
+        return upper;
+    }
+
+    @Override
+    void found(long baseOffset) {
+        if (next == windowFrom && !halved && baseOffset < windowFrom) {
+            windowFrom = Math.max(lowest, baseOffset);
+            next = windowFrom;
+        }
+    }
+
+    @Override
+    void take(ScanStep step) {
+        for (Match match : step.matches()) {
+            gathered.add(match);
+            gatheredBytes += match.heldBytes();
+            if (gathered.size() > wantedMatches) {
+                gatheredBytes -= gathered.remove().heldBytes();
+            }
+        }
+        scannedBytes += step.bytes();
+        oldestMs = Math.min(oldestMs, step.oldestMs());
+        next = Math.max(next, step.nextOffset());
+        if (gatheredBytes > MAX_WINDOW_BYTES && upper - windowFrom > 1) {
+            halve();
+        } else if (next >= upper) {
+            closeWindow();
+        }
+    }
+
+    private void halve() {
+        halved = true;
+        windowOffsets = Math.max(1, (upper - windowFrom) / 2);
+        openWindow();
+    }
+
+    private void closeWindow() {
+        long offsets = upper - windowFrom;
+        while (!gathered.isEmpty()) {
+            matches.add(gathered.removeLast());
+        }
+        if (oldestMs != Long.MAX_VALUE) {
+            advanceFrontier(oldestMs);
+        }
+        upper = windowFrom;
+        long cost = Math.max(scannedBytes, gatheredBytes / MATCHES_TO_READ);
+        long fitting = cost == 0 ? MAX_WINDOW_OFFSETS : Math.max(1, offsets * TARGET_BYTES / cost);
+        long most = halved ? windowOffsets : windowOffsets * MAX_GROWTH;
+        windowOffsets = Math.min(Math.min(fitting, most), MAX_WINDOW_OFFSETS);
+        halved = false;
+        openWindow();
+    }
+
+    @Override
+    void startsAt(long logStartOffset) {
+        lowest = logStartOffset > next ? Math.min(logStartOffset, upper) : upper;
+        windowFrom = Math.max(windowFrom, lowest);
+        restartWindow();
+    }
+
+    @Override
+    void passOver(long nextReadable) {
+        next = Math.max(next, nextReadable);
+        if (next >= upper) {
+            closeWindow();
+        }
+    }
+
+    @Override
+    long resumeOffset() {
+        return matches.isEmpty() ? upper : matches.peek().offset() + 1;
+    }
+
+    @Override
+    long position() {
+        return upper;
+    }
+}

@@ -1,0 +1,243 @@
+package io.millrace.feature.search.query;
+
+import io.millrace.common.Clock;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.decoding.SchemaNotLoadedException;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.log.record.AbortedProducers;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordHeader;
+import io.millrace.log.record.RecordReader;
+import io.millrace.feature.schemas.type.SchemaTag;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scans the fetched batches of one partition in short time slices: decompresses records, applies the filter and
+ * serializes matches.
+ *
+ * <p>Confined to one thread at a time: the search hands it to a worker for each slice, and closes it between slices. A
+ * slice ends after {@link #TURN_NANOS} or once it has enough bytes of matches, even in the middle of a batch.
+ */
+final class BatchCursor implements CandidateRecord {
+    /** The maximum duration of a time slice. */
+    static final long TURN_NANOS = 2_000_000;
+
+    private static final int RECORDS_BETWEEN_LOOKS = 16;
+
+    private final int partition;
+    private final ByteBuffer bytes;
+    private final AbortedProducers aborted;
+    private final long wantedFrom;
+    private final long wantedTo;
+    private final RecordBatch batch = new RecordBatch();
+    private int position;
+    private @Nullable RecordReader reader;
+    private long nextOffset;
+    private boolean ended;
+
+    /** Whether the reader's current record has not been examined yet. */
+    private boolean waits;
+
+    // The matches of the current slice.
+    private List<Match> matches = new ArrayList<>();
+    private long matchBytes;
+    private int maxMatchBytes;
+    private long records;
+    private long scannedBytes;
+    private long failed;
+    private long oldestMs;
+    private long newestMs;
+    private @Nullable String unreadable;
+
+    /** The schema that must be fetched before the current record can be examined. */
+    private @Nullable SchemaTag needed;
+
+    BatchCursor(int partition, InMemoryFetchResult found, long wantedFrom, long wantedTo) {
+        this.partition = partition;
+        this.bytes = found.batches();
+        this.position = bytes.position();
+        this.aborted = new AbortedProducers(found.aborted());
+        this.wantedFrom = wantedFrom;
+        this.wantedTo = wantedTo;
+        this.nextOffset = wantedFrom;
+    }
+
+    /** Runs one time slice. */
+    ScanStep scan(RecordFilter filter, MatchWriter writer, Clock clock, int enoughBytes) {
+        matches = new ArrayList<>();
+        maxMatchBytes = enoughBytes;
+        matchBytes = 0;
+        records = 0;
+        scannedBytes = 0;
+        failed = 0;
+        oldestMs = Long.MAX_VALUE;
+        newestMs = Long.MIN_VALUE;
+        unreadable = null;
+        needed = null;
+        long deadlineNanos = clock.nowNanos() + TURN_NANOS;
+        while (!ended && needed == null && matchBytes < maxMatchBytes && clock.nowNanos() < deadlineNanos) {
+            advance(filter, writer);
+        }
+        return new ScanStep(
+                matches,
+                records,
+                scannedBytes,
+                failed,
+                ended,
+                nextOffset,
+                oldestMs,
+                newestMs,
+                Optional.ofNullable(unreadable));
+    }
+
+    /** Opens the next batch, or examines some records of the open one. */
+    private void advance(RecordFilter filter, MatchWriter writer) {
+        try {
+            if (reader == null) {
+                open();
+            } else {
+                read(reader, filter, writer);
+            }
+        } catch (CorruptRecordException | UnreadableHeaders corrupt) {
+            unreadable = "Skipped the unreadable batch at offset " + batch.baseOffset() + " of partition " + partition
+                    + ": " + corrupt.getMessage();
+            leaveBatch();
+        }
+    }
+
+    private void open() throws CorruptRecordException {
+        if (bytes.limit() - position < RecordBatch.HEADER_BYTES) {
+            ended = true;
+            return;
+        }
+        batch.wrap(bytes, position);
+        int sizeBytes = batch.sizeBytes();
+        if (sizeBytes < RecordBatch.HEADER_BYTES || position + sizeBytes > bytes.limit()) {
+            ended = true; // The batch was truncated by the read limit, and the next read returns it.
+        } else if (batch.baseOffset() >= wantedTo) {
+            nextOffset = Math.max(nextOffset, wantedTo);
+            ended = true;
+        } else {
+            // Counted on opening the batch, because the last slice may end right after its last record.
+            scannedBytes += sizeBytes;
+            if (aborted.hides(batch) || batch.nextOffset() <= wantedFrom) {
+                leaveBatch();
+            } else {
+                reader = RecordReader.open(batch);
+            }
+        }
+    }
+
+    /** Returns a schema to fetch before the next slice, which retries the same record. */
+    Optional<SchemaTag> needed() {
+        return Optional.ofNullable(needed);
+    }
+
+    private void read(RecordReader source, RecordFilter filter, MatchWriter writer) throws CorruptRecordException {
+        for (int count = 0; count < RECORDS_BETWEEN_LOOKS && matchBytes < maxMatchBytes; count++) {
+            boolean isAgain = waits;
+            waits = false;
+            if ((!isAgain && !source.next()) || source.offset() >= wantedTo) {
+                leaveBatch();
+                return;
+            }
+            if (source.offset() < nextOffset) {
+                continue;
+            }
+            try {
+                look(source, filter, writer);
+            } catch (SchemaNotLoadedException missing) {
+                needed = missing.tag();
+                waits = true;
+                return;
+            }
+            nextOffset = source.offset() + 1;
+        }
+    }
+
+    private void look(RecordReader source, RecordFilter filter, MatchWriter writer) {
+        RecordFilter.Verdict verdict = filter.test(this);
+        records++;
+        oldestMs = Math.min(oldestMs, source.timestampMs());
+        newestMs = Math.max(newestMs, source.timestampMs());
+        if (verdict == RecordFilter.Verdict.ACCEPTED) {
+            Match match = new Match(partition, source.offset(), source.timestampMs(), writer.write(batch, this));
+            matches.add(match);
+            matchBytes += match.heldBytes();
+        } else if (verdict == RecordFilter.Verdict.FAILED) {
+            failed++;
+        }
+    }
+
+    private void leaveBatch() {
+        close();
+        nextOffset = Math.max(nextOffset, Math.min(batch.nextOffset(), wantedTo));
+        position += batch.sizeBytes();
+        ended = nextOffset >= wantedTo;
+    }
+
+    /** Releases the codec's memory. */
+    void close() {
+        if (reader != null) {
+            reader.close();
+            reader = null;
+        }
+    }
+
+    private RecordReader open(@Nullable RecordReader source) {
+        if (source == null) {
+            throw new IllegalStateException("the cursor has no current record");
+        }
+        return source;
+    }
+
+    @Override
+    public int partition() {
+        return partition;
+    }
+
+    @Override
+    public long offset() {
+        return open(reader).offset();
+    }
+
+    @Override
+    public long timestampMs() {
+        return open(reader).timestampMs();
+    }
+
+    @Override
+    public @Nullable ByteBuffer key() {
+        return open(reader).key();
+    }
+
+    @Override
+    public @Nullable ByteBuffer value() {
+        return open(reader).value();
+    }
+
+    @Override
+    public List<RecordHeader> headers() {
+        try {
+            return open(reader).headers();
+        } catch (CorruptRecordException corrupt) {
+            throw new UnreadableHeaders(corrupt);
+        }
+    }
+
+    /** Propagates a corrupt-record error through filters and writers, which are unaware of batches. */
+    private static final class UnreadableHeaders extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        UnreadableHeaders(CorruptRecordException cause) {
+            super(cause.getMessage(), cause);
+        }
+    }
+}

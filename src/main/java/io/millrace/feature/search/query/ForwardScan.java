@@ -1,0 +1,64 @@
+package io.millrace.feature.search.query;
+
+/**
+ * Scans a partition forward from an offset to its end, and beyond it when tailing. Owned by the search's event loop.
+ */
+final class ForwardScan extends PartitionScan {
+    private final long endExclusive;
+    private final boolean bounded;
+
+    /**
+     * Creates a scan positioned at {@code from}.
+     *
+     * @param bounded whether to stop at the end offset even if more records have been appended
+     */
+    ForwardScan(int partition, long from, long endExclusive, boolean bounded) {
+        super(partition, SearchOrder.OLDEST, from);
+        this.endExclusive = endExclusive;
+        this.bounded = bounded;
+    }
+
+    @Override
+    boolean done() {
+        return next >= endExclusive;
+    }
+
+    @Override
+    long wantedTo() {
+        return bounded ? endExclusive : Long.MAX_VALUE;
+    }
+
+    @Override
+    void found(long baseOffset) {
+        // Records before the offset were already examined.
+    }
+
+    @Override
+    void take(ScanStep step) {
+        matches.addAll(step.matches());
+        next = Math.max(next, step.nextOffset());
+        if (step.newestMs() != Long.MIN_VALUE) {
+            advanceFrontier(step.newestMs());
+        }
+    }
+
+    @Override
+    void startsAt(long logStartOffset) {
+        next = logStartOffset > next ? logStartOffset : Math.max(next, endExclusive);
+    }
+
+    @Override
+    void passOver(long nextReadable) {
+        next = Math.max(next, nextReadable);
+    }
+
+    @Override
+    long resumeOffset() {
+        return matches.isEmpty() ? next : matches.peek().offset();
+    }
+
+    @Override
+    long position() {
+        return next;
+    }
+}

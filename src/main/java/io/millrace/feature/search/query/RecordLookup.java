@@ -1,0 +1,185 @@
+package io.millrace.feature.search.query;
+
+import static io.millrace.http.RequiredPermissions.toLookAtTopic;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Clock;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteTable;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.cluster.InMemoryFetchResult;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.decoding.SchemaNotLoadedException;
+import io.millrace.http.decoding.TopicSchemas;
+import io.millrace.http.masking.RecordMask;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.output.RecordView;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.vertx.core.Future;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Serves a single record, in full unless a size limit is requested. Thread-safe because it has no mutable state. */
+public final class RecordLookup {
+    private static final int MAX_REPLY_BYTES = 32 << 20;
+    private static final int STORE_PATIENCE_MS = 10_000;
+
+    private final ClusterView cluster;
+    private final RoutedReads reads;
+    private final SchemaLookup schemas;
+    private final WorkerExecutor workers;
+    private final Clock clock;
+
+    public RecordLookup(
+            ClusterView cluster, RoutedReads reads, SchemaLookup schemas, WorkerExecutor workers, Clock clock) {
+        this.cluster = cluster;
+        this.reads = reads;
+        this.schemas = schemas;
+        this.workers = workers;
+        this.clock = clock;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        routes.get(
+                "/topics/{topic}/partitions/{partition}/records/{offset}",
+                toLookAtTopic(),
+                this::show,
+                "max_bytes",
+                "decode");
+    }
+
+    private Future<ApiReply> show(ApiRequest request) {
+        String name = request.pathParameter("topic");
+        TopicRegistration topic = cluster.image()
+                .seenBy(request.rights().access())
+                .topic(name)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+        int partition = request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND);
+        if (partition < 0 || partition >= topic.partitions().size()) {
+            throw new RequestRejectedException(
+                    ProblemCode.PARTITION_NOT_FOUND,
+                    "The partition does not exist. Topic '" + name + "' has partitions 0 to "
+                            + (topic.partitions().size() - 1) + ".");
+        }
+        long offset = offset(request);
+        RecordView view = (request.queryParameter("max_bytes").isEmpty()
+                        ? RecordView.whole()
+                        : RecordView.cutAt((int) request.queryNumber("max_bytes", 0, 16, MAX_REPLY_BYTES)))
+                .of(name);
+        PartitionRead read = new PartitionRead(topic.id(), name, partition, offset, 1, -1, -1);
+        SchemaLookup seen = SubjectAccess.seen(schemas, request.rights());
+        RecordMask mask = RecordMask.of(request.rights(), cluster, topic);
+        boolean decodes = mask.hidesFields() || (request.querySwitch("decode") && !InternalTopics.contains(name));
+        Future<Optional<RecordDecoding>> decoding = decodes
+                ? TopicSchemas.of(seen, topic.overrides())
+                        .map(ofTopic -> Optional.of(
+                                new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic), mask)))
+                : Future.succeededFuture(Optional.empty());
+        return decoding.compose(known -> find(read)
+                .compose(found -> write(name + "-" + partition, new Wanted(partition, offset, found, view), known)));
+    }
+
+    /** Reads the record's batch, possibly from remote storage. */
+    private Future<InMemoryFetchResult> find(PartitionRead read) {
+        return read(read).compose(found -> {
+            if (found.batches().hasRemaining() || read.offset() >= found.highWatermark()) {
+                return Future.succeededFuture(found);
+            }
+            return reads.await(command(read, STORE_PATIENCE_MS)).compose(bytes -> {
+                if (bytes == 0) {
+                    throw new RequestRejectedException(
+                            ProblemCode.TIMED_OUT,
+                            "Timed out reading the record at offset " + read.offset() + " of " + read.topic() + "-"
+                                    + read.partition() + " from remote storage. Retry later.");
+                }
+                return read(read);
+            });
+        });
+    }
+
+    private Future<InMemoryFetchResult> read(PartitionRead read) {
+        return reads.read(command(read, 0)).map(outcomes -> Problems.valueOf(outcomes.get(0)));
+    }
+
+    private static FetchCommand command(PartitionRead read, int waitMs) {
+        return new FetchCommand(FetchIsolation.HIGH_WATERMARK, 1, 1, waitMs, List.of(read));
+    }
+
+    /** The requested record within the fetched data. */
+    private record Wanted(int partition, long offset, InMemoryFetchResult found, RecordView view) {}
+
+    /** Writes the record, first fetching its schemas if necessary. */
+    private Future<ApiReply> write(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
+        return workers.executeBlocking(() -> written(where, wanted, decoding), false)
+                .recover(failure -> failure instanceof SchemaNotLoadedException needed && decoding.isPresent()
+                        ? decoding.get().payloads().fetch(needed.tag()).compose(known -> write(where, wanted, decoding))
+                        : Future.failedFuture(failure));
+    }
+
+    private static long offset(ApiRequest request) {
+        String text = request.pathParameter("offset");
+        try {
+            long offset = Long.parseLong(text);
+            if (offset >= 0) {
+                return offset;
+            }
+        } catch (NumberFormatException notANumber) {
+            // Reported below.
+        }
+        throw new RequestRejectedException(
+                ProblemCode.BAD_PARAMETER, "The offset '" + text + "' must be a non-negative integer.");
+    }
+
+    private ApiReply written(String where, Wanted wanted, Optional<RecordDecoding> decoding) {
+        long offset = wanted.offset();
+        RecordFilter everything = RecordFilter.allOf(List.of());
+        RecordFilter filter =
+                decoding.map(records -> records.filter(everything)).orElse(everything);
+        MatchWriter writer =
+                decoding.map(records -> records.writer(wanted.view())).orElse(wanted.view());
+        BatchCursor cursor = new BatchCursor(wanted.partition(), wanted.found(), offset, offset + 1);
+        try {
+            ScanStep step;
+            do {
+                step = cursor.scan(filter, writer, clock, MAX_REPLY_BYTES);
+                cursor.needed().ifPresent(schema -> {
+                    throw new SchemaNotLoadedException(schema);
+                });
+            } while (!step.ended() && step.matches().isEmpty());
+            if (step.matches().isEmpty()) {
+                throw new RequestRejectedException(
+                        ProblemCode.OFFSET_OUT_OF_RANGE,
+                        step.unreadable()
+                                .orElse(
+                                        "No record exists at offset " + offset + " of " + where
+                                                + ". It was removed by compaction, is a transaction marker, or has not been written yet."));
+            }
+            byte[] json = step.matches().get(0).json();
+            if (json.length > MAX_REPLY_BYTES) {
+                throw new RequestRejectedException(
+                        ProblemCode.REPLY_TOO_LARGE,
+                        "The record is " + json.length + " bytes as JSON, which exceeds the limit of " + MAX_REPLY_BYTES
+                                + ". Read it with a Kafka client.");
+            }
+            return ApiReply.of(200, ApiReply.JSON, Buffer.buffer(json));
+        } finally {
+            cursor.close();
+        }
+    }
+}

@@ -1,0 +1,334 @@
+package io.millrace.feature.search.query;
+
+import io.millrace.common.Clock;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.feature.search.query.SearchReadBuffer.Turn;
+import io.millrace.feature.search.query.SearchReads.Found;
+import io.millrace.feature.search.query.SearchReads.Gap;
+import io.millrace.feature.search.query.SearchReads.Moved;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.schemas.type.SchemaTag;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running search. It fetches the partitions that the merge is waiting for, scans them on a worker in time slices,
+ * emits the matches that are ready, and pauses while the client is behind.
+ *
+ * <p>Owned by the connection's event loop; one operation is in flight at a time ({@link #busy}). Memory is bounded by
+ * one read of {@link SearchReads#READ_BYTES}, the {@link MatchMerge} buffer and one partition's window.
+ */
+final class Search {
+    /** The memory reserved for one search. */
+    static final int RESERVED_BYTES = 4 << 20;
+
+    private static final Logger log = LoggerFactory.getLogger(Search.class);
+    private static final int FOLLOW_WAIT_MS = 10_000;
+    private static final long RETRY_MS = 500;
+    private static final int MAX_RETRIES = 60;
+    private static final long PROGRESS_MS = 500;
+    /** After this many idle timer ticks, a message is sent anyway to detect a disconnected client. */
+    private static final int QUIET_TURNS = 20;
+
+    private static final long MAX_REST_MS = 25;
+    private static final int REST_FACTOR = 4;
+    private static final int FLUSH_MATCHES = 256;
+    private static final int MAX_PARTITIONS_IN_IDS = 32;
+
+    /** The dependencies of a search. */
+    record Tools(Vertx vertx, WorkerExecutor workers, Clock clock, RoutedReads reads, RoutedOffsets offsets) {}
+
+    private final Tools tools;
+    private final SearchRequest request;
+    private final RecordFilter filter;
+    private final MatchWriter writer;
+    private final PayloadDecoder decoding;
+    private final SearchSink sink;
+    private final MatchMerge merge;
+    private final SearchProgress progress;
+    private final Map<Integer, PartitionScan> walks = new LinkedHashMap<>();
+    private final SearchReadBuffer turns = new SearchReadBuffer();
+    private final SearchReads reads;
+    private final long startNanos;
+    private long answered;
+    private int retries;
+    private boolean busy;
+    private boolean ended;
+    private boolean changed;
+    private int quietTurns;
+    private long timer = -1;
+
+    /**
+     * Creates a search.
+     *
+     * @param writer serializes matches for the sink
+     * @param decoding receives the schemas that the filter or writer needs
+     */
+    Search(
+            Tools tools,
+            SearchRequest request,
+            List<SearchPlan> plans,
+            RecordFilter filter,
+            MatchWriter writer,
+            PayloadDecoder decoding,
+            SearchSink sink) {
+        this.tools = tools;
+        this.request = request;
+        this.filter = filter;
+        this.writer = writer;
+        this.decoding = decoding;
+        this.sink = sink;
+        this.progress = new SearchProgress(plans, request.leftOut());
+        this.startNanos = tools.clock().nowNanos();
+        this.answered = request.resumed().map(SearchPosition::matches).orElse(0L);
+        long wanted = Math.max(0, request.limit() - answered);
+        plans.forEach(plan -> walks.put(plan.partition(), plan.walk(request, wanted)));
+        this.merge = new MatchMerge(List.copyOf(walks.values()), request.order());
+        this.reads = new SearchReads(request, tools.reads(), tools.offsets(), plans.size());
+    }
+
+    void begin() {
+        sink.onDrain(this::goOn);
+        tellProgress();
+        timer = tools.vertx().setPeriodic(PROGRESS_MS, tick -> tellIfChanged());
+        goOn();
+    }
+
+    /**
+     * Ends the search, and returns false if it had already ended. Data in use by a worker is released when the worker
+     * finishes.
+     */
+    boolean end() {
+        boolean first = !ended;
+        ended = true;
+        tools.vertx().cancelTimer(timer);
+        goOn();
+        return first;
+    }
+
+    /** Runs the next step, or releases all resources if the search has ended. */
+    private void goOn() {
+        if (busy) {
+            return;
+        }
+        if (ended) {
+            turns.endAll();
+            return;
+        }
+        if (!answer()) {
+            return;
+        }
+        Optional<Turn> next = turns.next();
+        if (next.isPresent()) {
+            scan(next.get());
+            return;
+        }
+        turns.keepAtMost(SearchReads.READ_BYTES);
+        List<PartitionScan> wanted = merge.toRead(SearchReads.PARTITIONS_AT_ONCE);
+        if (!wanted.isEmpty()) {
+            read(wanted, 0);
+        } else if (request.follow()) {
+            read(merge.walks(), FOLLOW_WAIT_MS);
+        } else {
+            finish(SearchProgress.END, "");
+        }
+    }
+
+    /** Emits the matches that are ready. Returns whether the client can accept more. */
+    private boolean answer() {
+        int unflushed = 0;
+        while (answered < request.limit() && !sink.isFull()) {
+            Optional<Match> match = merge.next();
+            if (match.isEmpty()) {
+                break;
+            }
+            answered++;
+            changed = true;
+            sink.match(match.get(), matchId());
+            if (++unflushed % FLUSH_MATCHES == 0) {
+                sink.flush();
+            }
+        }
+        sink.flush();
+        if (answered >= request.limit()) {
+            finish(SearchProgress.LIMIT, "");
+        }
+        return !ended && !sink.isFull();
+    }
+
+    private String matchId() {
+        return request.isFile() || walks.size() > MAX_PARTITIONS_IN_IDS ? "" : id();
+    }
+
+    private String id() {
+        Map<Integer, Long> offsets = new LinkedHashMap<>();
+        walks.forEach((partition, walk) -> offsets.put(partition, walk.resumeOffset()));
+        return new SearchPosition(request.order(), answered, offsets).write();
+    }
+
+    private void scan(Turn turn) {
+        busy = true;
+        long askedNanos = tools.clock().nowNanos();
+        tools.workers()
+                .executeBlocking(() -> turn.cursor().scan(filter, writer, tools.clock(), reads.partitionBytes()), false)
+                .onComplete(scanned -> {
+                    busy = false;
+                    if (ended) {
+                        goOn();
+                    } else if (scanned.succeeded()) {
+                        take(turn, scanned.result());
+                        turn.cursor()
+                                .needed()
+                                .ifPresentOrElse(
+                                        this::fetch,
+                                        () -> rest(tools.clock().nowNanos() - askedNanos - BatchCursor.TURN_NANOS));
+                    } else {
+                        failUnexpectedly(scanned.cause());
+                    }
+                });
+    }
+
+    /** Fetches the schema that the next record needs, and then continues whether or not it was found. */
+    private void fetch(SchemaTag schema) {
+        busy = true;
+        decoding.fetch(schema).onComplete(fetched -> {
+            busy = false;
+            goOn();
+        });
+    }
+
+    /**
+     * Continues immediately if the slice finished on time. A late slice indicates CPU contention, so the search backs
+     * off: the later the slice, the longer the pause.
+     */
+    private void rest(long lateNanos) {
+        long restMs = Math.min(MAX_REST_MS, lateNanos * REST_FACTOR / 1_000_000);
+        if (restMs < 1) {
+            goOn();
+            return;
+        }
+        busy = true;
+        tools.vertx().setTimer(restMs, rested -> {
+            busy = false;
+            goOn();
+        });
+    }
+
+    private void take(Turn turn, ScanStep step) {
+        changed = true;
+        progress.count(step, filter);
+        merge.update(turn.walk(), () -> turn.walk().take(step));
+        boolean restarted = !step.ended() && turn.walk().next() != step.nextOffset();
+        if (step.ended() || restarted) {
+            turns.end(turn.walk());
+        }
+    }
+
+    private void read(List<PartitionScan> wanted, int waitMs) {
+        busy = true;
+        reads.read(wanted, waitMs).onComplete(read -> {
+            busy = false;
+            if (ended) {
+                goOn();
+            } else if (read.succeeded()) {
+                take(read.result(), waitMs);
+            } else if (read.cause() instanceof RequestRejectedException refused) {
+                retryLater(Optional.of(refused.problem()));
+            } else {
+                failUnexpectedly(read.cause());
+            }
+        });
+    }
+
+    private void take(Found found, int waitMs) {
+        found.turns().forEach(turns::add);
+        for (Moved moved : found.moved()) {
+            merge.update(moved.walk(), () -> moved.walk().startsAt(moved.logStartOffset()));
+        }
+        for (Gap gap : found.gaps()) {
+            merge.update(gap.walk(), () -> gap.walk().passOver(gap.nextReadable()));
+            progress.passedOver(gap.sentence());
+            changed = true;
+        }
+        if (!found.turns().isEmpty()
+                || !found.moved().isEmpty()
+                || !found.gaps().isEmpty()) {
+            retries = 0;
+            goOn();
+        } else if (waitMs > 0 && found.problem().isEmpty()) {
+            goOn();
+        } else {
+            retryLater(found.problem());
+        }
+    }
+
+    private void retryLater(Optional<Problem> problem) {
+        boolean hopeless =
+                problem.filter(why -> why.code() == ProblemCode.TOPIC_NOT_FOUND).isPresent();
+        if (hopeless || (retries >= MAX_RETRIES && !request.follow())) {
+            finish(
+                    SearchProgress.FAILED,
+                    problem.map(Problem::detail)
+                            .orElse("Failed to read a partition. Retry the search, or exclude the partition."));
+            return;
+        }
+        retries++;
+        busy = true;
+        tools.vertx()
+                .setTimer(
+                        RETRY_MS,
+                        again -> { // A leader election is in progress, so retry.
+                            busy = false;
+                            goOn();
+                        });
+    }
+
+    private void failUnexpectedly(Throwable failure) {
+        busy = false;
+        log.error("{}: search failed", request.topic().name(), failure);
+        finish(SearchProgress.FAILED, "The search failed with an internal error. See the broker log for details.");
+    }
+
+    private void tellIfChanged() {
+        if ((changed || ++quietTurns >= QUIET_TURNS) && !sink.isFull()) {
+            quietTurns = 0;
+            tellProgress();
+        }
+    }
+
+    private void tellProgress() {
+        changed = false;
+        sink.progress(figures(), id());
+    }
+
+    private JsonObject figures() {
+        long elapsedMs = (tools.clock().nowNanos() - startNanos) / 1_000_000;
+        return progress.toJson(merge.walks(), answered, elapsedMs);
+    }
+
+    /** Ends the search because the client is no longer authorized. */
+    void forbid(String why) {
+        finish(SearchProgress.FAILED, why);
+    }
+
+    private void finish(String reason, String message) {
+        if (ended) {
+            return;
+        }
+        sink.done(figures().put("reason", reason).put("message", message), id());
+        end();
+    }
+}

@@ -1,0 +1,82 @@
+package io.millrace.feature.search.query;
+
+import io.millrace.http.Problems;
+import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.partition.service.PartitionRef;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The offset range to search in one partition. Immutable.
+ *
+ * @param begin the first offset
+ * @param end the exclusive end offset, as of the start of the search
+ */
+record SearchPlan(int partition, long begin, long end) {
+    private static final int PARTITIONS_AT_ONCE = 200;
+
+    /** Queries the leaders for the ranges. Fails with {@code RequestRejectedException} if any lookup fails. */
+    static Future<List<SearchPlan>> of(SearchRequest request, RoutedOffsets offsets) {
+        return ask(request, offsets, 0, new ArrayList<>());
+    }
+
+    /** Queries the partitions in batches, to limit the concurrent requests to a broker. */
+    private static Future<List<SearchPlan>> ask(
+            SearchRequest request, RoutedOffsets offsets, int from, List<SearchPlan> plans) {
+        int to = Math.min(from + PARTITIONS_AT_ONCE, request.partitions().size());
+        if (from == to) {
+            return Future.succeededFuture(plans);
+        }
+        List<Future<SearchPlan>> asked = new ArrayList<>();
+        for (int partition : request.partitions().subList(from, to)) {
+            asked.add(of(
+                    request,
+                    new PartitionRef(request.topic().id(), request.topic().name(), partition, -1),
+                    offsets));
+        }
+        return Future.all(asked).compose(all -> {
+            plans.addAll(all.list());
+            return ask(request, offsets, to, plans);
+        });
+    }
+
+    private static Future<SearchPlan> of(SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
+        Future<Long> first = find(new OffsetSelector.Earliest(), request, partition, offsets);
+        Future<Long> last = find(new OffsetSelector.Latest(), request, partition, offsets);
+        Future<Long> from = request.from() instanceof OffsetSelector.Earliest
+                ? first
+                : find(request.from(), request, partition, offsets);
+        Future<Long> to =
+                request.to() instanceof OffsetSelector.Latest ? last : find(request.to(), request, partition, offsets);
+        return Future.all(first, last, from, to).map(all -> {
+            long end = Math.min(to.result(), last.result());
+            long begin = Math.min(Math.max(from.result(), first.result()), Math.max(end, first.result()));
+            return resumed(request, new SearchPlan(partition.partition(), begin, Math.max(begin, end)));
+        });
+    }
+
+    private static Future<Long> find(
+            OffsetSelector place, SearchRequest request, PartitionRef partition, RoutedOffsets offsets) {
+        return place.find(offsets, partition, request.isolation()).map(Problems::valueOf);
+    }
+
+    private static SearchPlan resumed(SearchRequest request, SearchPlan plan) {
+        Long behind = request.resumed()
+                .map(position -> position.offsets().get(plan.partition()))
+                .orElse(null);
+        if (behind == null) {
+            return plan;
+        }
+        return request.order() == SearchOrder.OLDEST
+                ? new SearchPlan(plan.partition(), behind, Math.max(behind, plan.end()))
+                : new SearchPlan(plan.partition(), plan.begin(), Math.max(plan.begin(), Math.min(behind, plan.end())));
+    }
+
+    PartitionScan walk(SearchRequest request, long wantedMatches) {
+        return request.order() == SearchOrder.OLDEST
+                ? new ForwardScan(partition, begin, end, !request.follow())
+                : new BackwardScan(partition, begin, end, wantedMatches);
+    }
+}

@@ -1,0 +1,208 @@
+package io.millrace.feature.search.query;
+
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.log.filter.TextFilter;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.QueryParameters;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.cluster.OffsetSelector;
+import io.millrace.feature.search.output.FieldPath;
+import io.millrace.partition.service.FetchIsolation;
+import io.vertx.core.MultiMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parameters of a search. Immutable.
+ *
+ * @param leftOut partitions skipped because they have no leader; exports and explicitly named partitions are never
+ *     partial
+ * @param to the end of the search; {@link OffsetSelector.Latest} means the end offset when the search starts
+ * @param limit the maximum number of matches
+ * @param expression a CEL filter, or empty for none
+ * @param fields the fields to extract for each match
+ * @param decode whether to decode keys and values that have a schema to JSON
+ * @param resumed the position that an earlier connection of this search reached
+ */
+record SearchRequest(
+        TopicRegistration topic,
+        List<Integer> partitions,
+        List<Integer> leftOut,
+        SearchOrder order,
+        OffsetSelector from,
+        OffsetSelector to,
+        long limit,
+        boolean follow,
+        FetchIsolation isolation,
+        List<TextFilter> texts,
+        String expression,
+        Export export,
+        int maxPayloadBytes,
+        List<FieldPath> fields,
+        boolean decode,
+        Optional<SearchPosition> resumed) {
+    static final String[] PARAMETERS = {
+        "from",
+        "to",
+        "partitions",
+        "limit",
+        "order",
+        "key",
+        "value",
+        "header",
+        "text",
+        "filter",
+        "follow",
+        "isolation",
+        "export",
+        "format",
+        "fields",
+        "max_bytes",
+        "decode"
+    };
+
+    private static final int DEFAULT_PAYLOAD_BYTES = 4_096;
+    private static final int MAX_PAYLOAD_BYTES = 64 << 10;
+
+    /** The file format of an export. */
+    enum Export {
+        NONE,
+        LINES,
+        CSV
+    }
+
+    SearchRequest {
+        partitions = List.copyOf(partitions);
+        leftOut = List.copyOf(leftOut);
+        texts = List.copyOf(texts);
+        fields = List.copyOf(fields);
+    }
+
+    static SearchRequest of(MultiMap query, @Nullable String lastEventId, TopicRegistration topic) {
+        QueryParameters parameters = new QueryParameters(query::get);
+        boolean follow = parameters.isOn("follow");
+        boolean export = parameters.isOn("export");
+        String format = query.contains("format") ? query.get("format") : "ndjson";
+        if (!format.equals("ndjson") && !format.equals("csv")) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "format=" + format + " must be ndjson or csv.");
+        }
+        SearchOrder order = order(query, follow ? SearchOrder.OLDEST : SearchOrder.NEWEST, export);
+        if (follow && (order == SearchOrder.NEWEST || export || query.contains("to"))) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER,
+                    "follow=true requires order=oldest and cannot be combined with export or to.");
+        }
+        OffsetSelector from = query.contains("from")
+                ? OffsetSelector.read("from", query.get("from"))
+                : follow ? new OffsetSelector.Latest() : new OffsetSelector.Earliest();
+        if (order == SearchOrder.NEWEST && from instanceof OffsetSelector.Latest) {
+            from = new OffsetSelector.Earliest(); // A newest-first search from the end can only end at the beginning.
+        }
+        Optional<SearchPosition> resumed = Optional.ofNullable(lastEventId).map(SearchPosition::read);
+        if (resumed.isPresent() && resumed.get().order() != order) {
+            throw new RequestRejectedException(
+                    ProblemCode.BAD_PARAMETER, "Last-Event-ID belongs to a search in the opposite order.");
+        }
+        List<Integer> chosen = partitions(query.get("partitions"), topic);
+        boolean whole = export || chosen.size() < topic.partitions().size();
+        List<Integer> leftOut = whole ? List.of() : leaderless(topic, resumed);
+        return new SearchRequest(
+                topic,
+                chosen.stream()
+                        .filter(partition -> !leftOut.contains(partition))
+                        .toList(),
+                leftOut,
+                order,
+                from,
+                query.contains("to") ? OffsetSelector.read("to", query.get("to")) : new OffsetSelector.Latest(),
+                number(query, "limit", Long.MAX_VALUE, 1, Long.MAX_VALUE),
+                follow,
+                isolation(query.get("isolation")),
+                texts(query),
+                query.contains("filter") ? query.get("filter").strip() : "",
+                !export ? Export.NONE : format.equals("csv") ? Export.CSV : Export.LINES,
+                (int) number(query, "max_bytes", DEFAULT_PAYLOAD_BYTES, 16, MAX_PAYLOAD_BYTES),
+                FieldPath.readAll(query.contains("fields") ? query.get("fields") : ""),
+                parameters.isOn("decode") && !InternalTopics.contains(topic.name()),
+                resumed);
+    }
+
+    boolean isFile() {
+        return export != Export.NONE;
+    }
+
+    private static SearchOrder order(MultiMap query, SearchOrder otherwise, boolean export) {
+        String text = query.get("order");
+        if (text == null) {
+            return export ? SearchOrder.OLDEST : otherwise;
+        }
+        for (SearchOrder order : SearchOrder.values()) {
+            if (order.lowerName().equals(text)) {
+                return order;
+            }
+        }
+        throw new RequestRejectedException(ProblemCode.BAD_PARAMETER, "order=" + text + " must be oldest or newest.");
+    }
+
+    /** Parses a numeric form field. An empty value counts as missing, and surrounding whitespace is ignored. */
+    private static long number(MultiMap query, String name, long otherwise, long least, long most) {
+        String text = query.contains(name) ? query.get(name).strip() : "";
+        return text.isEmpty() ? otherwise : QueryParameters.number(name, text, least, most);
+    }
+
+    private static List<Integer> partitions(@Nullable String text, TopicRegistration topic) {
+        TreeSet<Integer> partitions = new TreeSet<>();
+        if (text == null || text.isEmpty()) {
+            topic.partitions().forEach(partition -> partitions.add(partition.partition()));
+        } else {
+            for (String each : text.split(",", -1)) {
+                long most = topic.partitions().size() - 1L;
+                partitions.add((int) QueryParameters.number("partitions", each.strip(), 0, most));
+            }
+        }
+        return List.copyOf(partitions);
+    }
+
+    /**
+     * Returns the leaderless partitions that the search has not started on, or none if that would leave nothing to
+     * search.
+     */
+    private static List<Integer> leaderless(TopicRegistration topic, Optional<SearchPosition> resumed) {
+        List<Integer> leaderless = topic.partitions().stream()
+                .filter(partition -> !partition.hasLeader())
+                .map(PartitionRegistration::partition)
+                .filter(partition -> resumed.map(SearchPosition::offsets)
+                        .filter(begun -> begun.containsKey(partition))
+                        .isEmpty())
+                .toList();
+        return leaderless.size() < topic.partitions().size() ? leaderless : List.of();
+    }
+
+    private static FetchIsolation isolation(@Nullable String text) {
+        if (text == null || text.equals("read_uncommitted")) {
+            return FetchIsolation.HIGH_WATERMARK;
+        }
+        if (text.equals("read_committed")) {
+            return FetchIsolation.LAST_STABLE_OFFSET;
+        }
+        throw new RequestRejectedException(
+                ProblemCode.BAD_PARAMETER, "isolation=" + text + " must be read_uncommitted or read_committed.");
+    }
+
+    private static List<TextFilter> texts(MultiMap query) {
+        List<TextFilter> texts = new ArrayList<>();
+        for (TextFilter.Place place : TextFilter.Place.values()) {
+            String text = query.get(place.lowerName());
+            if (text != null && !text.isEmpty()) {
+                texts.add(new TextFilter(place, text));
+            }
+        }
+        return texts;
+    }
+}

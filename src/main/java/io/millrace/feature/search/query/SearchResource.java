@@ -1,0 +1,325 @@
+package io.millrace.feature.search.query;
+
+import static io.millrace.http.RequiredPermissions.onTopic;
+import static io.millrace.http.RequiredPermissions.toLookAtTopic;
+import static io.millrace.security.access.Operation.READ;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Clock;
+import io.millrace.log.filter.FilterCompilation;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.filter.cel.CelFilters;
+import io.millrace.http.ApiReply;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.Problem;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RoutePermission;
+import io.millrace.http.RouteTable;
+import io.millrace.http.StreamRoute;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.PayloadDecoder;
+import io.millrace.http.decoding.TopicSchemas;
+import io.millrace.http.masking.RecordMask;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.feature.search.output.CsvLine;
+import io.millrace.feature.search.output.ExportLine;
+import io.millrace.feature.search.output.MatchWriter;
+import io.millrace.feature.search.output.RecordBytes;
+import io.millrace.feature.search.output.RecordView;
+import io.millrace.feature.search.tally.RecordTally;
+import io.millrace.feature.schemas.type.JsonForm;
+import io.millrace.security.access.Operation;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.ext.web.RoutingContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Searches topics for records, and returns them as Server-Sent Events or as a file. A search ends when its connection
+ * closes. Thread-safe because the search count is atomic; each search is owned by its connection's event loop.
+ */
+public final class SearchResource {
+    private static final Logger log = LoggerFactory.getLogger(SearchResource.class);
+
+    private final ClusterView cluster;
+    private final Search.Tools tools;
+    private final RecordProducer producer;
+    private final SchemaLookup schemas;
+    private final HttpMemory memory;
+    private final int maxSearches;
+    private final AtomicInteger searches = new AtomicInteger();
+
+    /**
+     * Creates the resource.
+     *
+     * @param workers decompress and filter records off the event loops
+     * @param producer writes records that are copied to another topic; rejects them if the broker's HTTP API is
+     *     read-only
+     * @param schemas used to decode keys and values on request
+     * @param maxSearches the maximum number of concurrent searches
+     */
+    public SearchResource(
+            Vertx vertx,
+            WorkerExecutor workers,
+            Clock clock,
+            ClusterView cluster,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            RecordProducer producer,
+            SchemaLookup schemas,
+            HttpMemory memory,
+            int maxSearches) {
+        this.cluster = cluster;
+        this.tools = new Search.Tools(vertx, workers, clock, reads, offsets);
+        this.producer = producer;
+        this.schemas = schemas;
+        this.memory = memory;
+        this.maxSearches = maxSearches;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        routes.stream(HttpMethod.GET, "/topics/{topic}/search", toLookAtTopic(), this::search, SearchRequest.PARAMETERS)
+                .stream(
+                        HttpMethod.GET,
+                        "/topics/{topic}/analysis",
+                        toLookAtTopic(),
+                        this::analyse,
+                        SearchRequest.PARAMETERS)
+                .stream(HttpMethod.POST, "/topics/{topic}/send", onTopic(READ), this::send, SendRequest.PARAMETERS);
+    }
+
+    private TopicRegistration topic(String name, CallerPermissions callerPermissions) {
+        return cluster.image()
+                .seenBy(callerPermissions.access())
+                .topic(name)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+    }
+
+    private TopicRegistration writable(String name, CallerPermissions callerPermissions) {
+        TopicRegistration topic = topic(name, callerPermissions);
+        callerPermissions.require(RoutePermission.onTopic(Operation.WRITE, topic.name()));
+        return topic;
+    }
+
+    private void search(RoutingContext context) {
+        TopicRegistration topic = topic(context.pathParam("topic"), StreamRoute.rights(context));
+        SearchRequest request =
+                SearchRequest.of(context.queryParams(), context.request().getHeader("Last-Event-ID"), topic);
+        HttpServerResponse response = context.response();
+        open(
+                request,
+                SearchPlan.of(request, tools.offsets()),
+                List.of(),
+                List.of(),
+                context,
+                () -> answer(request, response));
+    }
+
+    /** Runs a search and returns statistics instead of the matches. */
+    private void analyse(RoutingContext context) {
+        context.queryParams().set("order", "oldest").remove("follow").remove("export");
+        SearchRequest request = SearchRequest.of(
+                context.queryParams(), null, topic(context.pathParam("topic"), StreamRoute.rights(context)));
+        RecordTally tally = new RecordTally();
+        open(
+                request,
+                SearchPlan.of(request, tools.offsets()),
+                List.of(),
+                List.of(tally),
+                context,
+                () -> new Output(new RecordBytes(), new TallySink(tally, context.response()), true));
+    }
+
+    /**
+     * A search's serializer and destination.
+     *
+     * @param isForReaders whether records are displayed, as opposed to copied byte for byte
+     */
+    private record Output(MatchWriter writer, SearchSink sink, boolean isForReaders) {}
+
+    private static Output answer(SearchRequest request, HttpServerResponse response) {
+        String name = request.topic().name();
+        if (request.export() == SearchRequest.Export.CSV) {
+            CsvLine table = new CsvLine(request.fields());
+            return new Output(table, ExportSearchSink.ofTable(response, name, table.head()), true);
+        }
+        return request.isFile()
+                ? new Output(new ExportLine(), ExportSearchSink.ofLines(response, name), true)
+                : new Output(
+                        RecordView.cutAt(request.maxPayloadBytes()).of(name).telling(request.fields()),
+                        new SseSearchSink(response),
+                        true);
+    }
+
+    /**
+     * Copies a search's matches, or explicitly selected records, to another topic byte for byte, and reports progress.
+     */
+    private void send(RoutingContext context) {
+        CallerPermissions callerPermissions = StreamRoute.rights(context);
+        SendRequest request = SendRequest.of(
+                context.queryParams(),
+                topic(context.pathParam("topic"), callerPermissions),
+                name -> writable(name, callerPermissions));
+        HttpServerResponse response = context.response();
+        open(
+                request.search(),
+                request.chosen().isEmpty()
+                        ? SearchPlan.of(request.search(), tools.offsets())
+                        : Future.succeededFuture(request.chosen().plans()),
+                request.chosen().isEmpty() ? List.of() : List.of(request.chosen()),
+                List.of(),
+                context,
+                () -> new Output(
+                        new RecordBytes(),
+                        new SendSink(tools.vertx(), tools.clock(), producer, request.wish(), response),
+                        false));
+    }
+
+    private void open(
+            SearchRequest request,
+            Future<List<SearchPlan>> plans,
+            List<RecordFilter> first,
+            List<RecordFilter> last,
+            RoutingContext context,
+            Supplier<Output> output) {
+        HttpServerResponse response = context.response();
+        RecordMask mask = RecordMask.of(StreamRoute.rights(context), cluster, request.topic());
+        boolean decodes = request.decode() || mask.hidesFields();
+        Place place = takePlace();
+        response.closeHandler(gone -> place.giveBack());
+        SchemaLookup seen = SubjectAccess.seen(schemas, StreamRoute.rights(context));
+        Future<TopicSchemas> ofTopic = decodes
+                ? TopicSchemas.of(seen, request.topic().overrides())
+                : Future.succeededFuture(TopicSchemas.NONE);
+        Future<RecordFilter> filter = tools.workers().executeBlocking(() -> filter(request, first, last, mask), false);
+        Future.all(filter, plans, ofTopic)
+                .onSuccess(ready -> begin(
+                        request,
+                        filter.result(),
+                        plans.result(),
+                        new RecordDecoding(new PayloadDecoder(seen, JsonForm.PLAIN, ofTopic.result()), mask),
+                        decodes,
+                        context,
+                        output,
+                        place))
+                .onFailure(failure -> {
+                    place.giveBack();
+                    refuse(request, failure, response);
+                });
+    }
+
+    private static RecordFilter filter(
+            SearchRequest request, List<RecordFilter> first, List<RecordFilter> last, RecordMask mask) {
+        List<RecordFilter> filters = new ArrayList<>(first);
+        filters.addAll(request.texts());
+        if (!request.expression().isEmpty()) {
+            FilterCompilation compilation = CelFilters.compile(request.expression());
+            if (compilation instanceof FilterCompilation.Faulty faulty) {
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_FILTER,
+                        "Invalid filter at line " + faulty.line() + ", column " + faulty.column() + ": "
+                                + faulty.message());
+            }
+            RecordFilter filter = ((FilterCompilation.Compiled) compilation).filter();
+            mask.check(filter);
+            filters.add(filter);
+        }
+        filters.addAll(last);
+        return RecordFilter.allOf(filters);
+    }
+
+    private void begin(
+            SearchRequest request,
+            RecordFilter filter,
+            List<SearchPlan> plans,
+            RecordDecoding records,
+            boolean decodes,
+            RoutingContext context,
+            Supplier<Output> output,
+            Place place) {
+        if (context.response().closed()) {
+            return;
+        }
+        Output made = output.get();
+        Search search = new Search(
+                tools,
+                request,
+                plans,
+                decodes ? records.filter(filter) : filter,
+                decodes && made.isForReaders() ? records.writer(made.writer()) : made.writer(),
+                records.payloads(),
+                made.sink());
+        made.sink().onEnd(() -> {
+            search.end();
+            place.giveBack();
+        });
+        context.put(StreamRoute.END, (Consumer<String>) search::forbid);
+        search.begin();
+    }
+
+    private static void refuse(SearchRequest request, Throwable failure, HttpServerResponse response) {
+        if (response.closed() || response.ended()) {
+            return;
+        }
+        if (!(failure instanceof RequestRejectedException)) {
+            log.error("{}: failed to start a search", request.topic().name(), failure);
+        }
+        Problem problem = failure instanceof RequestRejectedException refused
+                ? refused.problem()
+                : new Problem(
+                        ProblemCode.INTERNAL,
+                        "The search failed with an internal error. See the broker log for details.");
+        ApiReply reply = problem.toReply();
+        response.setStatusCode(reply.status())
+                .putHeader("Content-Type", reply.mediaType())
+                .putHeader("Cache-Control", "no-store")
+                .end(reply.body());
+    }
+
+    private Place takePlace() {
+        if (searches.incrementAndGet() > maxSearches) {
+            searches.decrementAndGet();
+            throw new RequestRejectedException(
+                    ProblemCode.THROTTLED,
+                    "This broker has reached its limit of " + maxSearches
+                            + " concurrent searches (http.searches.max). Stop a search, or use another broker.");
+        }
+        try {
+            memory.requireTaken(Search.RESERVED_BYTES);
+        } catch (RequestRejectedException noRoom) {
+            searches.decrementAndGet();
+            throw noRoom;
+        }
+        return new Place();
+    }
+
+    /** A permit for one concurrent search, released only once. Owned by the connection's event loop. */
+    private final class Place {
+        private boolean taken = true;
+
+        void giveBack() {
+            if (taken) {
+                taken = false;
+                memory.giveBack(Search.RESERVED_BYTES);
+                searches.decrementAndGet();
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.millrace.feature.search.query;
+
+import io.vertx.core.json.JsonObject;
+
+/** The destination of a search's results. Owned by the connection's event loop. */
+interface SearchSink {
+    /**
+     * Buffers a match for the next {@link #flush}.
+     *
+     * @param id the resume position after this match; may be empty, because not every match needs one
+     */
+    void match(Match match, String id);
+
+    /** Sends the buffered matches. */
+    void flush();
+
+    /** Reports the search's progress. */
+    void progress(JsonObject progress, String id);
+
+    /** Ends the response. */
+    void done(JsonObject done, String id);
+
+    /** Whether the client has to catch up first. */
+    boolean isFull();
+
+    void onDrain(Runnable drained);
+
+    /** Registers a callback that runs, possibly more than once, when the connection or the response ends. */
+    void onEnd(Runnable ended);
+}

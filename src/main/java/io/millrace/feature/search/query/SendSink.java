@@ -1,0 +1,167 @@
+package io.millrace.feature.search.query;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.http.Problems;
+import io.millrace.http.records.IncomingRecord;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.feature.search.output.RecordBytes;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Produces a search's matches to another topic and reports progress. One batch is in flight at a time; the search
+ * pauses for it and for the rate limit. Owned by the connection's event loop, and ends when the connection closes.
+ */
+final class SendSink implements SearchSink {
+    private static final int MOST_RECORDS = 500;
+    private static final int MOST_BYTES = 1 << 20;
+    private static final int BATCHES_PER_SECOND = 5;
+
+    /**
+     * The options for copying records. Immutable.
+     *
+     * @param rate the maximum records per second, or 0 for no limit
+     * @param keepsPartition whether a record keeps its partition number
+     * @param keepsTime whether a record keeps its timestamp
+     * @param writes false for a dry run, which only counts
+     */
+    record Wish(TopicRegistration target, long rate, boolean keepsPartition, boolean keepsTime, boolean writes) {}
+
+    private record Waiting(Match match, IncomingRecord record) {}
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final RecordProducer producer;
+    private final Wish wish;
+    private final SseSearchSink answer;
+    private final long startNanos;
+    private List<Waiting> waiting = new ArrayList<>();
+    private long waitingBytes;
+    private long sent;
+    private long sentBytes;
+    private boolean sending;
+    private boolean gone;
+    private Runnable drained = () -> {};
+    private Optional<JsonObject> last = Optional.empty();
+
+    SendSink(Vertx vertx, Clock clock, RecordProducer producer, Wish wish, HttpServerResponse response) {
+        this.vertx = vertx;
+        this.clock = clock;
+        this.producer = producer;
+        this.wish = wish;
+        this.answer = new SseSearchSink(response);
+        this.startNanos = clock.nowNanos();
+    }
+
+    @Override
+    public void match(Match match, String id) {
+        Optional<Integer> partition = wish.keepsPartition() ? Optional.of(match.partition()) : Optional.empty();
+        waiting.add(new Waiting(match, RecordBytes.read(match.json(), partition, wish.keepsTime())));
+        waitingBytes += match.json().length;
+    }
+
+    private boolean isBatchFull() {
+        long most = wish.rate() == 0 ? MOST_RECORDS : Math.min(MOST_RECORDS, wish.rate() / BATCHES_PER_SECOND + 1);
+        return waiting.size() >= most || waitingBytes >= MOST_BYTES;
+    }
+
+    @Override
+    public void flush() {
+        if (sending || gone || waiting.isEmpty()) {
+            return;
+        }
+        List<Waiting> batch = waiting;
+        long bytes = waitingBytes;
+        waiting = new ArrayList<>();
+        waitingBytes = 0;
+        if (!wish.writes()) {
+            sent += batch.size();
+            sentBytes += bytes;
+            return;
+        }
+        sending = true;
+        producer.produce(wish.target(), batch.stream().map(Waiting::record).toList())
+                .onSuccess(placed -> written(batch, placed, bytes))
+                .onFailure(failure -> stop(batch.get(0), String.valueOf(failure.getMessage())));
+    }
+
+    private void written(List<Waiting> batch, List<Outcome<Placed>> placed, long bytes) {
+        for (int index = 0; index < placed.size(); index++) {
+            if (placed.get(index) instanceof Outcome.Refused<Placed> refused) {
+                stop(batch.get(index), Problems.of(refused.refusal()).detail());
+                return;
+            }
+            sent++;
+        }
+        sentBytes += bytes;
+        long dueMs = wish.rate() == 0 ? 0 : sent * 1_000 / wish.rate();
+        long passedMs = (clock.nowNanos() - startNanos) / 1_000_000;
+        if (dueMs > passedMs) {
+            vertx.setTimer(dueMs - passedMs, rested -> goOn());
+        } else {
+            goOn();
+        }
+    }
+
+    private void goOn() {
+        sending = false;
+        flush();
+        if (!sending && last.isPresent()) {
+            answer.done(withCounts(last.get()), "");
+        } else if (!sending) {
+            drained.run();
+        }
+    }
+
+    /** Records already written remain, and the client is told where the copy stopped. */
+    private void stop(Waiting at, String why) {
+        String message = "Stopped at partition " + at.match().partition() + ", offset "
+                + at.match().offset() + ": " + why;
+        answer.done(
+                withCounts(new JsonObject().put("reason", SearchProgress.FAILED).put("message", message)), "");
+    }
+
+    private JsonObject withCounts(JsonObject progress) {
+        return progress.copy().put("sent", sent).put("sent_bytes", sentBytes);
+    }
+
+    @Override
+    public void progress(JsonObject progress, String id) {
+        answer.progress(withCounts(progress), id);
+    }
+
+    @Override
+    public void done(JsonObject done, String id) {
+        last = Optional.of(done);
+        flush();
+        if (!sending) {
+            answer.done(withCounts(done), id);
+        }
+    }
+
+    @Override
+    public boolean isFull() {
+        return sending || isBatchFull() || answer.isFull();
+    }
+
+    @Override
+    public void onDrain(Runnable next) {
+        drained = next;
+        answer.onDrain(next);
+    }
+
+    @Override
+    public void onEnd(Runnable ended) {
+        answer.onEnd(() -> {
+            gone = true;
+            ended.run();
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/** Record statistics in bounded memory: counts, sizes and distinct keys. Collected on workers. May use log.filter. */
+@NullMarked
+package io.millrace.feature.search.tally;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package io.millrace.feature.tiering.backup;
+
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.TopicId;
+import io.millrace.feature.tiering.format.BackupIndex.Entry;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.ObjectStore.Listed;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes backups that a restore no longer needs: of deleted topics, of partitions that a later leader has backed up,
+ * of removed brokers, and those in the per-partition format that bundles have replaced. Owned by the context of its
+ * {@link BundleBackups}.
+ */
+public final class BackupCleanup {
+    private final BackupContext tools;
+    private final BundleBackups backups;
+    private final long intervalMs;
+    private long dueMs;
+
+    /** Partitions whose topic was absent at the last check. The backup of the metadata may name a topic for a while after its deletion. */
+    private Set<TieredPartitionId> absentBefore = Set.of();
+
+    /** Where the scan for per-partition backups continues; empty between two scans. */
+    private Optional<String> scanToken = Optional.empty();
+
+    public BackupCleanup(BackupContext tools, BundleBackups backups, long intervalMs) {
+        this.tools = tools;
+        this.backups = backups;
+        this.intervalMs = intervalMs;
+        this.dueMs = tools.clock().monotonicMs() + intervalMs;
+    }
+
+    /**
+     * Runs the cleanup that is due. Call after a successful round.
+     *
+     * @param removedNode true for a broker that has left the cluster; always false except on the controller
+     */
+    public Future<Void> run(Predicate<TopicId> topicExists, IntPredicate removedNode) {
+        long nowMs = tools.clock().monotonicMs();
+        if (!tools.mayDelete().getAsBoolean()) {
+            return Future.succeededFuture();
+        }
+        if (nowMs < dueMs) {
+            return scanNextPage();
+        }
+        dueMs = nowMs + intervalMs;
+        scanToken = scanToken.or(() -> Optional.of(""));
+        return tools.store()
+                .sizes(tools.names().get().indexes())
+                .compose(keys -> dropObsolete(NodeIndexes.newest(keys.keySet()), topicExists, removedNode))
+                .compose(done -> scanNextPage());
+    }
+
+    private Future<Void> dropObsolete(
+            Map<Integer, String> keys, Predicate<TopicId> topicExists, IntPredicate removedNode) {
+        Map<TieredPartitionId, Entry> retired = backups.ledger().retired();
+        List<Integer> removed = keys.keySet().stream().filter(removedNode::test).toList();
+        Set<TieredPartitionId> absent = absentBefore;
+        absentBefore = Set.of();
+        if (retired.isEmpty() && removed.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Map<TieredPartitionId, Integer> newestEpochs = new HashMap<>();
+        Map<Integer, Map<TieredPartitionId, Entry>> ofRemoved = new HashMap<>();
+        return Steps.forEach(
+                        keys.entrySet(),
+                        node -> NodeIndexes.read(tools.store(), node.getValue())
+                                .map(index -> {
+                                    index.entries()
+                                            .forEach((key, entry) ->
+                                                    newestEpochs.merge(key, entry.leaderEpoch(), Math::max));
+                                    if (removed.contains(node.getKey())) {
+                                        ofRemoved.put(node.getKey(), index.entries());
+                                    }
+                                    return index;
+                                })
+                                // Its broker replaced the index after the listing. The next check reads the new one.
+                                .recover(failure -> StoreFailure.missing(failure)
+                                        ? Future.succeededFuture()
+                                        : Future.failedFuture(failure)))
+                .compose(read -> {
+                    Predicate<Map.Entry<TieredPartitionId, Entry>> obsolete = entry -> (absent.contains(entry.getKey())
+                                    && !topicExists.test(entry.getKey().topicId()))
+                            || newestEpochs.getOrDefault(entry.getKey(), -1)
+                                    > entry.getValue().leaderEpoch();
+                    absentBefore = Stream.concat(Stream.of(retired), ofRemoved.values().stream())
+                            .flatMap(entries -> entries.keySet().stream())
+                            .filter(key -> !topicExists.test(key.topicId()))
+                            .collect(Collectors.toSet());
+                    retired.entrySet().stream()
+                            .filter(obsolete)
+                            .forEach(entry -> backups.ledger().drop(entry.getKey()));
+                    ofRemoved
+                            .values()
+                            .removeIf(entries -> !entries.entrySet().stream().allMatch(obsolete));
+                    return Steps.forEach(ofRemoved.keySet(), nodeId -> deleteNode(nodeId, removedNode));
+                });
+    }
+
+    /** The indexes go last, because the broker's objects are found by them. */
+    private Future<Void> deleteNode(int nodeId, IntPredicate removedNode) {
+        ObjectNames names = tools.names().get();
+        return Steps.forEach(
+                List.of(names.bundles(nodeId), names.indexes(nodeId)),
+                prefix -> tools.store()
+                        .sizes(prefix)
+                        .compose(objects ->
+                                removedNode.test(nodeId) ? delete(objects.keySet()) : Future.succeededFuture()));
+    }
+
+    /** One page in each round, so that a large bucket does not delay the backups. */
+    private Future<Void> scanNextPage() {
+        if (scanToken.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        String prefix = tools.names().get().backups();
+        String token = scanToken.get();
+        scanToken = Optional.empty();
+        return tools.store().ask(store -> store.list(prefix, token)).compose(page -> {
+            scanToken = Optional.of(page.next()).filter(next -> !next.isEmpty());
+            return delete(page.objects().stream()
+                    .map(Listed::key)
+                    .filter(key -> isReplaced(key.substring(prefix.length()).split("/", -1)))
+                    .toList());
+        });
+    }
+
+    /** @param path topic ID, partition and name of an object */
+    private boolean isReplaced(String[] path) {
+        if (path.length != 3 || !path[1].matches("\\d{1,9}") || ObjectNames.termOf(path[2]) < 0) {
+            return false;
+        }
+        return TopicId.parse(path[0])
+                .map(topic -> backups.publishedEntries().get(new TieredPartitionId(topic, Integer.parseInt(path[1]))))
+                .filter(entry -> entry.leaderEpoch() >= ObjectNames.termOf(path[2]))
+                .isPresent();
+    }
+
+    private Future<Void> delete(Collection<String> keys) {
+        return Steps.forEach(keys, key -> tools.store().ask(store -> store.delete(key)));
+    }
+}

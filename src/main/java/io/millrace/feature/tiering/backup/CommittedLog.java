@@ -1,0 +1,88 @@
+package io.millrace.feature.tiering.backup;
+
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.Outcome;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.log.LogPosition;
+import io.millrace.feature.tiering.format.BackupBundle;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The records of a hosted partition that survive both a leader election and a crash of this broker. Immutable. */
+public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition end) implements BackupSource {
+    /** Returns the committed log, or empty if this broker does not lead the partition. */
+    public static Optional<CommittedLog> of(HostedPartition hosted) {
+        PartitionSnapshot snapshot = hosted.snapshot();
+        if (snapshot.closed().isPresent()) {
+            return Optional.empty();
+        }
+        return Stream.of(
+                        snapshot.lastStable(),
+                        snapshot.highWatermark(),
+                        hosted.log().flushedEnd())
+                .min(Comparator.comparingLong(LogPosition::offset))
+                .map(end -> new CommittedLog(hosted, snapshot.leaderEpoch(), end));
+    }
+
+    @Override
+    public TieredPartitionId key() {
+        return new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+    }
+
+    @Override
+    public long startOffset() {
+        return hosted.log().logStartOffset();
+    }
+
+    @Override
+    public long endOffset() {
+        return end.offset();
+    }
+
+    @Override
+    public long sizeBytes() {
+        return hosted.log().sizeBytes();
+    }
+
+    @Override
+    public long deleteRetentionMs() {
+        return hosted.log().config().deleteRetentionMs();
+    }
+
+    @Override
+    public Optional<BackupBundle.Slice> read(long fromOffset, int maxBytes) throws IOException {
+        Outcome<RecordSlice> found = hosted.log().read(fromOffset, maxBytes, end, true);
+        if (!(found instanceof Outcome.Done<RecordSlice> done)) {
+            throw new IOException(
+                    ((Outcome.Refused<RecordSlice>) found).refusal().message());
+        }
+        try (RecordSlice slice = done.value()) {
+            ByteBuffer bytes = RecordSlice.copyOf(slice);
+            RecordBatch batch = new RecordBatch();
+            int size = 0;
+            long first = -1;
+            long last = fromOffset;
+            while (bytes.limit() - size >= RecordBatch.HEADER_BYTES) {
+                batch.wrap(bytes, size);
+                if (batch.sizeBytes() > bytes.limit() - size) {
+                    break;
+                }
+                first = first < 0 ? batch.baseOffset() : first;
+                last = batch.nextOffset();
+                size += batch.sizeBytes();
+            }
+            if (size == 0 && bytes.limit() > 0) {
+                throw new IOException("The batch at offset " + fromOffset + " is incomplete.");
+            }
+            byte[] whole = new byte[size];
+            bytes.get(0, whole);
+            return size == 0 ? Optional.empty() : Optional.of(new BackupBundle.Slice(key(), first, last, whole));
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.millrace.feature.tiering.format;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TieredPartitionId;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The layout of a cluster's object keys. Keys are never reused, and objects other than heartbeats are never modified.
+ * Immutable.
+ *
+ * <pre>
+ *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/EPOCH-FIRST OFFSET-RANDOM.seg    records and their footer
+ *   PREFIX CLUSTER/t/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.manifest   the partition's segments; the newest sorts last
+ *   PREFIX CLUSTER/d/NODE/SEQUENCE-RANDOM.bundle                         backed-up batches of many compacted logs
+ *   PREFIX CLUSTER/i/NODE/SEQUENCE-RANDOM.index                          index of a broker's bundles; the newest sorts last
+ *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-FIRST OFFSET-RANDOM.piece  part of a compacted log, until all brokers support bundles
+ *   PREFIX CLUSTER/b/TOPIC ID/PARTITION/EPOCH-SEQUENCE-RANDOM.list       manifest of those parts
+ *   PREFIX CLUSTER/c/VERSION-RANDOM.metadata                             backup of the cluster metadata
+ *   PREFIX CLUSTER/p/NODE/RANDOM                                         heartbeat of a process that uses the bucket
+ * </pre>
+ */
+public record ObjectNames(String prefix, String clusterId) {
+    /** Returns the key prefix of a partition's segments and manifests. */
+    public String folder(TieredPartitionId partition) {
+        return tiers() + partition.topicId() + "/" + partition.partition() + "/";
+    }
+
+    /** Returns the key prefix of the segments and manifests of all partitions. */
+    public String tiers() {
+        return prefix + clusterId + "/t/";
+    }
+
+    /** Returns the key prefix of a partition's log backup. */
+    public String backups(TieredPartitionId partition) {
+        return backups() + partition.topicId() + "/" + partition.partition() + "/";
+    }
+
+    /** Returns the key prefix of the log backups of all partitions. */
+    public String backups() {
+        return prefix + clusterId + "/b/";
+    }
+
+    /** Key prefix of the backup bundles of a broker. */
+    public String bundles(int nodeId) {
+        return prefix + clusterId + "/d/" + nodeId + "/";
+    }
+
+    /** Key of a backup bundle. */
+    public String bundle(int nodeId, BackupIndex.Bundle bundle) {
+        return bundles(nodeId) + "%019d-%s.bundle".formatted(bundle.sequence(), hex(bundle.random()));
+    }
+
+    /** Key prefix of the backup indexes of all brokers. */
+    public String indexes() {
+        return prefix + clusterId + "/i/";
+    }
+
+    /** Key prefix of the backup indexes of a broker. */
+    public String indexes(int nodeId) {
+        return indexes() + nodeId + "/";
+    }
+
+    /** Key of a backup index. */
+    public String index(int nodeId, long sequence, long random) {
+        return indexes(nodeId) + "%019d-%s.index".formatted(sequence, hex(random));
+    }
+
+    /** The node ID and sequence number in the key of a bundle or an index. */
+    public record NodeObject(int nodeId, long sequence) {
+        private static final Pattern KEY = Pattern.compile(".*/(\\d{1,10})/(\\d{19})-[0-9a-f]{16}\\.(bundle|index)");
+
+        /** Parses a bundle or index key. Returns empty for any other key. */
+        public static Optional<NodeObject> of(String key) {
+            Matcher parts = KEY.matcher(key);
+            return parts.matches()
+                    ? Optional.of(new NodeObject(Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2))))
+                    : Optional.empty();
+        }
+    }
+
+    /** Returns the key prefix of the cluster metadata backups. */
+    public String metadata() {
+        return prefix + clusterId + "/c/";
+    }
+
+    /** Returns the key prefix of the process heartbeats of all brokers. */
+    public String processes() {
+        return prefix + clusterId + "/p/";
+    }
+
+    /** Returns the key prefix of the process heartbeats of one broker. */
+    public String processes(int nodeId) {
+        return processes() + nodeId + "/";
+    }
+
+    /** Returns the name, relative to the partition's prefix, of the manifest that a {@link RemoteLogRange} refers to. */
+    public static String manifest(RemoteLogRange mark) {
+        return "%010d-%019d-%s.manifest".formatted(mark.term(), mark.sequence(), hex(mark.random()));
+    }
+
+    /** Builds the {@link RemoteLogRange} for a manifest name. The inverse of {@link #manifest}. */
+    public static RemoteLogRange mark(
+            String manifest, long startOffset, long endOffset, int lastEpoch, long sizeBytes, int segments) {
+        String[] parts = manifest.substring(0, manifest.indexOf('.')).split("-", -1);
+        return new RemoteLogRange(
+                Integer.parseInt(parts[0]),
+                Long.parseLong(parts[1]),
+                HexFormat.fromHexDigitsToLong(parts[2]),
+                startOffset,
+                endOffset,
+                lastEpoch,
+                sizeBytes,
+                segments);
+    }
+
+    /** Returns the name of a segment, relative to the partition's prefix. */
+    public static String segment(StoredSegment segment) {
+        return "%010d-%019d-%s.seg".formatted(segment.term(), segment.baseOffset(), hex(segment.random()));
+    }
+
+    /** Returns the name of the backup of a metadata version. The newest sorts last. */
+    public static String metadata(long version, long random) {
+        return "%019d-%s.metadata".formatted(version, hex(random));
+    }
+
+    /** Returns the name of a log backup's manifest. The newest sorts last. */
+    public static String backup(int term, long sequence, long random) {
+        return "%010d-%019d-%s.list".formatted(term, sequence, hex(random));
+    }
+
+    /** Returns the name of a part of a log backup. */
+    public static String piece(LogBackup.Piece piece) {
+        return "%010d-%019d-%s.piece".formatted(piece.term(), piece.baseOffset(), hex(piece.random()));
+    }
+
+    private static String hex(long random) {
+        return HexFormat.of().toHexDigits(random);
+    }
+
+    /** Returns the second number in an object name, which increases with each manifest of a leader epoch. */
+    public static long sequenceOf(String name) {
+        return Long.parseLong(name.split("-", 3)[1]);
+    }
+
+    /** Returns the leader epoch in which an object was written, or -1 for a foreign name. */
+    public static int termOf(String name) {
+        boolean ours = name.matches("\\d{10}-\\d{19}-[0-9a-f]{16}\\.(seg|manifest|piece|list)");
+        return ours ? Integer.parseInt(name.substring(0, 10)) : -1;
+    }
+}

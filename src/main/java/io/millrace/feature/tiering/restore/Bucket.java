@@ -1,0 +1,140 @@
+package io.millrace.feature.tiering.restore;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.ObjectStore.Listed;
+import io.millrace.feature.tiering.s3.ObjectStore.Page;
+import io.millrace.feature.tiering.backup.StoreRequests;
+import io.millrace.feature.tiering.backup.TierCheck;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Synchronous, sequential read access to a cluster's objects in remote storage. Confined to a thread that may block.
+ */
+final class Bucket {
+    private static final int MOST_BYTES = 1 << 30;
+
+    private final ObjectStore store;
+    private final ObjectNames names;
+
+    Bucket(ObjectStore store, ObjectNames names) {
+        this.store = store;
+        this.names = names;
+    }
+
+    ObjectNames names() {
+        return names;
+    }
+
+    /** Returns the IDs of the clusters that have objects in the bucket. */
+    static List<String> clusters(ObjectStore store, String prefix) throws IOException {
+        return await(store.folders(prefix));
+    }
+
+    /** Returns the object that sorts last under a prefix, if any. */
+    Optional<Listed> last(String folder) throws IOException {
+        List<Listed> all = new ArrayList<>();
+        pages(folder, page -> all.addAll(page.objects()));
+        return all.stream().max(Comparator.comparing(Listed::key));
+    }
+
+    /** The sizes of all objects below a folder, by key. */
+    NavigableMap<String, Long> sizes(String folder) throws IOException {
+        return await(StoreRequests.to(store).sizes(folder));
+    }
+
+    /** A line for each range of a tiered partition's offsets that the bucket lacks. */
+    List<String> missing(String folder, RemoteLogRange mark) throws IOException {
+        return await(TierCheck.missing(StoreRequests.to(store), folder, mark));
+    }
+
+    static IOException corrupt(String key, String reason) {
+        return new IOException("Object " + key + " is unreadable: " + reason
+                + ". Restore the original object, or delete it and restore the remaining data with --allow-missing.");
+    }
+
+    /** Returns, for each folder under a prefix, the last object name with the given suffix. */
+    Map<String, String> newest(String folder, String ending) throws IOException {
+        Map<String, String> newest = new TreeMap<>();
+        pages(
+                folder,
+                page -> page.objects().stream()
+                        .map(Listed::key)
+                        .filter(key -> key.endsWith(ending))
+                        .forEach(key -> {
+                            int name = key.lastIndexOf('/') + 1;
+                            newest.merge(
+                                    key.substring(0, name),
+                                    key.substring(name),
+                                    (before, next) -> before.compareTo(next) > 0 ? before : next);
+                        }));
+        return newest;
+    }
+
+    /** Returns the age of the newest object under a prefix, by the object store's clock. */
+    Optional<Duration> youngest(String folder) throws IOException {
+        Duration[] youngest = new Duration[1];
+        pages(
+                folder,
+                page -> page.objects().forEach(object -> {
+                    Duration age = age(object, page);
+                    if (youngest[0] == null || age.compareTo(youngest[0]) < 0) {
+                        youngest[0] = age;
+                    }
+                }));
+        return Optional.ofNullable(youngest[0]);
+    }
+
+    /** An object without a valid modification time is assumed to be new. */
+    private static Duration age(Listed object, Page page) {
+        try {
+            Instant now = ZonedDateTime.parse(page.now(), DateTimeFormatter.RFC_1123_DATE_TIME)
+                    .toInstant();
+            return Duration.between(Instant.parse(object.modified()), now);
+        } catch (DateTimeParseException unclear) {
+            return Duration.ZERO;
+        }
+    }
+
+    byte[] read(String key) throws IOException {
+        return await(store.read(key, MOST_BYTES)).getBytes();
+    }
+
+    byte[] read(String key, long position, int length) throws IOException {
+        return await(store.read(key, position, length)).getBytes();
+    }
+
+    private void pages(String folder, Consumer<Page> reader) throws IOException {
+        String next = "";
+        do {
+            Page page = await(store.list(folder, next));
+            reader.accept(page);
+            next = page.next();
+        } while (!next.isEmpty());
+    }
+
+    private static <T> T await(Future<T> answer) throws IOException {
+        AsyncResult<T> done =
+                answer.<AsyncResult<T>>transform(Future::succeededFuture).await();
+        if (done.failed()) {
+            throw new IOException(done.cause().getMessage(), done.cause());
+        }
+        return done.result();
+    }
+}

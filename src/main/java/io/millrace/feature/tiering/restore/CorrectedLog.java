@@ -1,0 +1,77 @@
+package io.millrace.feature.tiering.restore;
+
+import io.millrace.metadata.InternalTopics;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordReader;
+import io.millrace.feature.tiering.restore.RestorePlan.ReplicaPlan;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * Applies a {@link Correction} to a log whose records refer to offsets in other logs, which may be restored only
+ * partially. Confined to one thread.
+ */
+final class CorrectedLog {
+    private final String topic;
+    private final Correction correction;
+    private long nextOffset;
+    private int leaderEpoch = RecordBatch.NO_LEADER_EPOCH;
+
+    CorrectedLog(String topic, Correction correction) {
+        this.topic = topic;
+        this.correction = correction;
+    }
+
+    /** Returns empty if the log does not refer to other logs. */
+    static Optional<CorrectedLog> of(ReplicaPlan log, RestorePlan restorePlan) {
+        String topic = log.partition().topic();
+        return switch (topic) {
+            case InternalTopics.CONSUMER_OFFSETS ->
+                Optional.of(new CorrectedLog(topic, new CommittedOffsetCorrection(restorePlan.ends())));
+            case InternalTopics.SHARE_GROUP_STATE ->
+                Optional.of(new CorrectedLog(topic, new ShareStateCorrection(restorePlan.endsById())));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Consumes the next batches of the log. */
+    void read(byte[] batches) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(batches);
+        RecordBatch batch = new RecordBatch();
+        for (int position = 0; position < batches.length; position += batch.sizeBytes()) {
+            batch.wrap(bytes, position);
+            try (RecordReader records = RecordReader.open(batch)) {
+                while (records.next()) {
+                    ByteBuffer key = records.key();
+                    if (key != null) {
+                        correction.take(batch, key, records.value());
+                    }
+                }
+            } catch (CorruptRecordException damaged) {
+                throw new IOException(
+                        "Failed to read the records of " + topic + " at offset " + batch.baseOffset() + ": "
+                                + damaged.getMessage(),
+                        damaged);
+            }
+            nextOffset = batch.nextOffset();
+            leaderEpoch = batch.leaderEpoch();
+        }
+    }
+
+    /** Returns the batch to append after all records read, or empty if no correction is needed. */
+    Optional<byte[]> correction() {
+        RecordBatchBuilder batch =
+                RecordBatchBuilder.plain().baseOffset(nextOffset).leaderEpoch(leaderEpoch);
+        correction.addTo(batch);
+        if (batch.recordCount() == 0) {
+            return Optional.empty();
+        }
+        ByteBuffer built = batch.build();
+        byte[] bytes = new byte[built.remaining()];
+        built.get(bytes);
+        return Optional.of(bytes);
+    }
+}

@@ -1,0 +1,130 @@
+package io.millrace.feature.tiering.restore;
+
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.feature.tiering.format.BackupIndex;
+import io.millrace.feature.tiering.format.LogBackup;
+import io.millrace.feature.tiering.format.LogBackup.Piece;
+import io.millrace.feature.tiering.format.ObjectChecksums;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.format.UnreadableObjectException;
+import io.millrace.feature.tiering.backup.NodeIndexes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The backups of compacted partitions in both formats, which a rolling upgrade leaves side by side. Confined to a thread that may block. */
+final class StoredBackups {
+    private final Bucket bucket;
+    private final Map<Integer, NodeBundles> nodes = new TreeMap<>();
+    private final NavigableMap<String, Long> pieceSizes;
+
+    StoredBackups(Bucket bucket) throws IOException {
+        this.bucket = bucket;
+        this.pieceSizes = bucket.sizes(bucket.names().backups());
+        for (Map.Entry<Integer, String> newest : NodeIndexes.newest(
+                        bucket.sizes(bucket.names().indexes()).keySet())
+                .entrySet()) {
+            try {
+                BackupIndex index = BackupIndex.of(bucket.read(newest.getValue()));
+                nodes.put(newest.getKey(), new NodeBundles(bucket, newest.getKey(), index));
+            } catch (UnreadableObjectException corrupt) {
+                throw Bucket.corrupt(newest.getValue(), String.valueOf(corrupt.getMessage()));
+            }
+        }
+    }
+
+    /** The newest backup of a partition, up to its first missing object; the offsets from there on are reported. */
+    Optional<Backup> newest(TieredPartitionId key, Consumer<String> losses) throws IOException {
+        List<Backup> candidates = new ArrayList<>();
+        nodes.values().forEach(node -> node.written(key).ifPresent(candidates::add));
+        pieces(key).ifPresent(candidates::add);
+        // Of two equal backups the first one is taken: the pieces may already be partly deleted.
+        return candidates.stream()
+                .max(Comparator.comparingInt(Backup::leaderEpoch).thenComparingLong(Backup::endOffset))
+                .map(backup -> backup instanceof Backup.Bundled bundled
+                        ? node(bundled.nodeId()).readable(key, bundled, losses)
+                        : readable((Backup.Pieces) backup, losses));
+    }
+
+    private Optional<Backup> pieces(TieredPartitionId key) throws IOException {
+        String folder = bucket.names().backups(key);
+        Optional<String> list =
+                pieceSizes.subMap(folder, true, folder + Character.MAX_VALUE, false).descendingKeySet().stream()
+                        .filter(name -> name.endsWith(".list"))
+                        .findFirst();
+        if (list.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new Backup.Pieces(
+                    ObjectNames.termOf(list.get().substring(folder.length())),
+                    folder,
+                    LogBackup.of(bucket.read(list.get())).pieces()));
+        } catch (UnreadableObjectException corrupt) {
+            throw Bucket.corrupt(list.get(), String.valueOf(corrupt.getMessage()));
+        }
+    }
+
+    private Backup readable(Backup.Pieces backup, Consumer<String> losses) {
+        List<Piece> present = backup.pieces().stream()
+                .takeWhile(piece -> pieceSizes.getOrDefault(key(backup, piece), -1L) == piece.sizeBytes())
+                .toList();
+        if (present.size() < backup.pieces().size()) {
+            Piece lost = backup.pieces().get(present.size());
+            losses.accept(loss(lost.baseOffset(), backup.endOffset(), key(backup, lost)));
+        }
+        return new Backup.Pieces(backup.leaderEpoch(), backup.folder(), present);
+    }
+
+    static String loss(long fromOffset, long endOffset, String key) {
+        return "offsets " + fromOffset + " to " + (endOffset - 1) + ": object " + key
+                + " is missing or has the wrong size";
+    }
+
+    /** Writes the records of backups to their logs. */
+    void download(Map<TieredPartitionId, RestoredLog> logs) throws IOException {
+        Map<Integer, Map<TieredPartitionId, BackupIndex.Entry>> byNode = new TreeMap<>();
+        for (Map.Entry<TieredPartitionId, RestoredLog> log : logs.entrySet()) {
+            Backup backup = log.getValue().backup();
+            if (backup instanceof Backup.Bundled bundled) {
+                byNode.computeIfAbsent(bundled.nodeId(), first -> new HashMap<>())
+                        .put(log.getKey(), bundled.entry());
+            } else {
+                download((Backup.Pieces) backup, log.getValue());
+            }
+        }
+        for (Map.Entry<Integer, Map<TieredPartitionId, BackupIndex.Entry>> wanted : byNode.entrySet()) {
+            node(wanted.getKey())
+                    .read(
+                            wanted.getValue(),
+                            (bundle, slice) -> Objects.requireNonNull(logs.get(slice.partition()))
+                                    .append(slice.baseOffset(), slice.batches()));
+        }
+    }
+
+    private void download(Backup.Pieces backup, RestoredLog log) throws IOException {
+        for (Piece piece : backup.pieces()) {
+            byte[] batches = bucket.read(key(backup, piece));
+            if (batches.length != piece.sizeBytes() || !ObjectChecksums.holds(piece.crc(), batches, batches.length)) {
+                throw Bucket.corrupt(key(backup, piece), "checksum mismatch (the object was modified or is corrupt)");
+            }
+            log.append(piece.baseOffset(), batches);
+        }
+    }
+
+    private NodeBundles node(int nodeId) {
+        return Objects.requireNonNull(nodes.get(nodeId));
+    }
+
+    private static String key(Backup.Pieces backup, Piece piece) {
+        return backup.folder() + ObjectNames.piece(piece);
+    }
+}

@@ -1,0 +1,308 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.remote.CachedRemoteChunk;
+import io.millrace.log.remote.ChunkFiles;
+import io.millrace.log.remote.CorruptChunkException;
+import io.millrace.feature.tiering.format.Manifest;
+import io.millrace.feature.tiering.format.ObjectChecksums;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.format.SegmentFooter;
+import io.millrace.feature.tiering.format.StoredSegment;
+import io.millrace.feature.tiering.format.UnreadableObjectException;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.runtime.ReadCache.Place;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Loads manifests, segment footers and chunks from remote storage. Concurrent requests for the same item share one
+ * download.
+ *
+ * <p>Confined to one context, on which all loads run. {@link #find} may be called from any thread.
+ */
+final class ChunkLoader {
+    /** The maximum number of concurrent chunk downloads. Each holds 4 MB, so this bounds memory use. */
+    private static final int MOST_UNDER_WAY = 8;
+
+    /** The maximum number of additional downloads that failed their fast attempt and may hang for minutes. */
+    private static final int MOST_SLOW = 4;
+
+    private static final long SLOW_WAIT_MS = 60_000;
+
+    /** The maximum number of queued downloads. Beyond it, readers wait out their own timeout and retry. */
+    private static final int MOST_WAITING = 10_000;
+
+    /** The maximum number of cached segment footers, a few KB each. */
+    private static final int MOST_TAILS = 2_000;
+
+    private final ChunkDownloadLimiter turns;
+    private final ChunkDownloadLimiter secondTurns;
+    private final StoreAccess store;
+    private final RemoteTrafficMetrics traffic;
+    private final ReadCache cache;
+    private final BlockingPool files;
+    private final ChunkFiles chunkFiles;
+    private final Path directory;
+    private final Map<TieredPartitionId, OpenList> lists = new ConcurrentHashMap<>();
+    private final Map<String, SegmentFooter> tails = new ConcurrentHashMap<>();
+
+    /** In-flight loads, by name. */
+    private final Map<Object, Future<?>> underWay = new HashMap<>();
+
+    private final ChunkBufferPool room = new ChunkBufferPool(MOST_UNDER_WAY);
+
+    private Future<?> lastWritten = Future.succeededFuture();
+    private long nextFile;
+
+    private record OpenList(String name, Manifest manifest) {}
+
+    /** A chunk and the footer of its segment object. Immutable. */
+    record Loaded(CachedRemoteChunk chunk, SegmentFooter tail) {}
+
+    /** Signals that the download queue is full. The reader retries later. */
+    static final class BusyException extends RuntimeException {
+        BusyException() {
+            super("too many remote reads are in progress", null, false, false);
+        }
+    }
+
+    /** Creates a loader that writes chunks to an empty directory, which it owns exclusively. */
+    ChunkLoader(
+            StoreAccess store,
+            RemoteTrafficMetrics traffic,
+            ReadCache cache,
+            BlockingPool files,
+            ChunkFiles chunkFiles,
+            Path directory,
+            Context control) {
+        this.turns = new ChunkDownloadLimiter(control, MOST_UNDER_WAY);
+        this.secondTurns = new ChunkDownloadLimiter(control, MOST_SLOW);
+        this.store = store;
+        this.traffic = traffic;
+        this.cache = cache;
+        this.files = files;
+        this.chunkFiles = chunkFiles;
+        this.directory = directory;
+    }
+
+    /**
+     * Returns the chunk that contains the offset if the manifest, footer and chunk are all cached. May be called from
+     * any thread.
+     */
+    Optional<Loaded> find(TieredPartitionId key, long offset) {
+        OpenList list = lists.get(key);
+        return Optional.ofNullable(list)
+                .flatMap(open -> open.manifest().at(offset))
+                .flatMap(segment -> {
+                    String object = store.key(key, segment);
+                    SegmentFooter tail = tails.get(object);
+                    if (tail == null) {
+                        return Optional.empty();
+                    }
+                    return cache.find(new Place(object, tail.at(offset).position()))
+                            .map(chunk -> new Loaded(chunk, tail));
+                });
+    }
+
+    /** Loads the chunk that contains the offset. */
+    Future<Loaded> load(TieredPartitionId key, RemoteLogRange mark, long offset) {
+        Optional<Loaded> here = find(key, offset);
+        if (here.isPresent()) {
+            return Future.succeededFuture(here.get());
+        }
+        return segment(key, mark, offset)
+                .compose(segment -> tail(key, segment).compose(tail -> {
+                    SegmentFooter.Chunk chunk = tail.at(Math.max(offset, segment.baseOffset()));
+                    return chunk(new Place(store.key(key, segment), chunk.position()), chunk)
+                            .map(loaded -> new Loaded(loaded, tail))
+                            .recover(cause -> cause instanceof CorruptChunkException
+                                    ? Future.failedFuture(damaged(key, segment, tail, chunk, cause))
+                                    : blame(key, segment, cause));
+                }));
+    }
+
+    private UnreadableRecordsException damaged(
+            TieredPartitionId key,
+            StoredSegment segment,
+            SegmentFooter tail,
+            SegmentFooter.Chunk chunk,
+            Throwable cause) {
+        return UnreadableRecordsException.damaged(
+                "Object " + store.key(key, segment) + " is unreadable: " + cause.getMessage() + ".",
+                chunk.baseOffset(),
+                tail.behind(chunk.baseOffset())
+                        .map(SegmentFooter.Chunk::baseOffset)
+                        .orElse(segment.endOffset()));
+    }
+
+    /** Evicts the cached footer of an object that failed, so that the object is not assumed to be intact. */
+    private <T> Future<T> blame(TieredPartitionId key, StoredSegment segment, Throwable cause) {
+        if (StoreFailure.ofObject(cause)) {
+            tails.remove(store.key(key, segment));
+        }
+        return Future.failedFuture(UnreadableRecordsException.of(cause, segment.baseOffset(), segment.endOffset()));
+    }
+
+    /**
+     * Checks that the object containing the offset exists and is complete. Fails with {@link UnreadableRecordsException}
+     * otherwise.
+     */
+    Future<Void> look(TieredPartitionId key, RemoteLogRange mark, long offset) {
+        return segment(key, mark, offset)
+                .compose(segment -> store.ask(open -> open.read(store.key(key, segment), segment.sizeBytes() - 1, 1))
+                        .recover(cause -> blame(key, segment, cause))
+                        .mapEmpty());
+    }
+
+    /**
+     * Returns the base offset of the chunk after the one that contains the offset. Neither chunk needs to be cached.
+     */
+    Future<Long> behind(TieredPartitionId key, RemoteLogRange mark, long offset) {
+        return segment(key, mark, offset)
+                .compose(segment -> tail(key, segment)
+                        .map(tail -> tail.behind(Math.max(offset, segment.baseOffset()))
+                                .map(SegmentFooter.Chunk::baseOffset)
+                                .orElse(segment.endOffset())));
+    }
+
+    /** Returns the remote segment that contains the offset. */
+    Future<StoredSegment> segment(TieredPartitionId key, RemoteLogRange mark, long offset) {
+        return list(key, mark)
+                .compose(list -> list.at(offset)
+                        .map(Future::succeededFuture)
+                        .orElseGet(
+                                () -> Future.failedFuture("The partition's manifest has no segment for this offset.")));
+    }
+
+    /** Returns the manifest that the {@link RemoteLogRange} refers to. */
+    Future<Manifest> list(TieredPartitionId key, RemoteLogRange mark) {
+        String name = ObjectNames.manifest(mark);
+        OpenList open = lists.get(key);
+        if (open != null && open.name().equals(name)) {
+            return Future.succeededFuture(open.manifest());
+        }
+        return once(
+                name,
+                () -> traffic.fetches()
+                        .count(0, store.list(key, mark))
+                        .map(manifest -> {
+                            lists.put(key, new OpenList(name, manifest));
+                            return manifest;
+                        })
+                        .recover(cause -> Future.failedFuture(UnreadableRecordsException.ofList(cause, mark))));
+    }
+
+    /** Returns the footer that follows the records of a segment object. */
+    Future<SegmentFooter> tail(TieredPartitionId key, StoredSegment segment) {
+        SegmentFooter known = tails.get(store.key(key, segment));
+        return known == null ? readTail(key, segment) : Future.succeededFuture(known);
+    }
+
+    /** Reads the footer from remote storage, bypassing the cache. */
+    Future<SegmentFooter> readTail(TieredPartitionId key, StoredSegment segment) {
+        String object = store.key(key, segment);
+        return once(
+                object,
+                () -> traffic.fetches()
+                        .count(
+                                segment.tailBytes(),
+                                store.ask(open -> open.read(object, segment.recordBytes(), segment.tailBytes()))
+                                        .compose(bytes -> keep(object, segment, bytes)))
+                        .recover(cause -> blame(key, segment, cause)));
+    }
+
+    private Future<SegmentFooter> keep(String object, StoredSegment segment, Buffer bytes) {
+        try {
+            SegmentFooter tail = SegmentFooter.of(segment, bytes.getBytes());
+            if (tails.size() >= MOST_TAILS) {
+                tails.clear();
+            }
+            tails.put(object, tail);
+            return Future.succeededFuture(tail);
+        } catch (UnreadableObjectException broken) {
+            return Future.failedFuture(
+                    StoreFailure.spoilt("Object " + object + " is unreadable: " + broken.getMessage() + "."));
+        }
+    }
+
+    private Future<CachedRemoteChunk> chunk(Place place, SegmentFooter.Chunk wanted) {
+        Optional<CachedRemoteChunk> here = cache.find(place);
+        if (here.isPresent()) {
+            return Future.succeededFuture(here.get());
+        }
+        if (!underWay.containsKey(place) && turns.waiting() + secondTurns.waiting() >= MOST_WAITING) {
+            return Future.failedFuture(new BusyException());
+        }
+        return once(place, () -> traffic.fetches().count(wanted.sizeBytes(), bring(place, wanted)));
+    }
+
+    /**
+     * A download that has long been queued behind hanging ones returns to fast attempts, because its own failure may
+     * have cleared.
+     */
+    private Future<CachedRemoteChunk> bring(Place place, SegmentFooter.Chunk wanted) {
+        return store.ask(
+                hasty -> turns.run(() -> download(hasty, place, wanted)),
+                patient -> secondTurns.run(
+                        () -> download(patient, place, wanted), SLOW_WAIT_MS, () -> bring(place, wanted)));
+    }
+
+    /** Returns whether a new download would have to queue. */
+    boolean isBusy() {
+        return turns.isBusy();
+    }
+
+    private Future<CachedRemoteChunk> download(ObjectStore from, Place place, SegmentFooter.Chunk wanted) {
+        Path file = directory.resolve(nextFile++ + ".chunk");
+        byte[] bytes = room.take(wanted.sizeBytes());
+        return from.read(place.object(), place.position(), wanted.sizeBytes(), bytes)
+                .compose(read -> next(() -> keep(place, wanted, bytes, file)))
+                .onComplete(done -> room.giveBack(bytes));
+    }
+
+    private CachedRemoteChunk keep(Place place, SegmentFooter.Chunk wanted, byte[] bytes, Path file)
+            throws IOException {
+        if (!ObjectChecksums.holds(wanted.crc(), bytes, wanted.sizeBytes())) {
+            throw new CorruptChunkException("its records are corrupt or were modified after the upload");
+        }
+        CachedRemoteChunk chunk = chunkFiles.write(file, ByteBuffer.wrap(bytes, 0, wanted.sizeBytes()), "it");
+        cache.add(place, chunk);
+        return chunk;
+    }
+
+    /** Validates and writes chunks one at a time. Doing so in parallel would briefly starve client requests of CPU. */
+    private Future<CachedRemoteChunk> next(Callable<CachedRemoteChunk> work) {
+        Future<CachedRemoteChunk> written = lastWritten.transform(before -> files.run(work));
+        lastWritten = written;
+        return written;
+    }
+
+    /** Starts the load, or joins it if it is already in flight. */
+    @SuppressWarnings("unchecked")
+    private <T> Future<T> once(Object name, Supplier<Future<T>> start) {
+        Future<?> present = underWay.get(name);
+        if (present != null) {
+            return (Future<T>) present;
+        }
+        Future<T> started = start.get();
+        if (!started.isComplete()) {
+            underWay.put(name, started);
+            started.onComplete(done -> underWay.remove(name, started));
+        }
+        return started;
+    }
+}

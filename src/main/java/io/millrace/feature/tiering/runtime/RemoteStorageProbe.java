@@ -1,0 +1,71 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.backup.Steps;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Probes remote storage by writing, listing, reading and deleting a test object. This distinguishes the failure of one
+ * object from a general outage, and exposes problems before the first segment upload.
+ *
+ * <p>Confined to the tiered storage context.
+ */
+final class RemoteStorageProbe {
+    private static final long PATIENCE_SECONDS = 15;
+
+    private final ObjectStore store;
+    private final Supplier<String> key;
+    private final RemoteStorageHealth health;
+    private @Nullable Future<Void> underWay;
+
+    RemoteStorageProbe(ObjectStore store, Supplier<String> key, RemoteStorageHealth health) {
+        this.store = store;
+        this.key = key;
+        this.health = health;
+    }
+
+    /** Runs the probe and updates the health state. Concurrent callers share one result. */
+    Future<Void> run() {
+        Future<Void> present = underWay;
+        if (present != null) {
+            return present;
+        }
+        Future<Void> started =
+                Steps.guarded(this::attempt).onSuccess(done -> health.well()).onFailure(health::failed);
+        if (!started.isComplete()) {
+            underWay = started;
+            started.onComplete(done -> underWay = null);
+        }
+        return started;
+    }
+
+    private Future<Void> attempt() {
+        String name = key.get();
+        Buffer content = Buffer.buffer("millrace");
+        return store.put(name, content)
+                .compose(written -> store.list(name, ""))
+                .compose(listed -> store.read(name, content.length()).compose(read -> shows(listed, name)))
+                // Another process with this node ID may have deleted it.
+                .recover(
+                        failed -> StoreFailure.missing(failed) ? Future.succeededFuture() : Future.failedFuture(failed))
+                .compose(read -> store.delete(name))
+                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /**
+     * Checks that the listing includes the object. Otherwise only a restore would reveal broken listings, when it is
+     * too late.
+     */
+    private Future<Void> shows(ObjectStore.Page listed, String name) {
+        return listed.objects().stream().anyMatch(object -> object.key().equals(name))
+                ? Future.succeededFuture()
+                : Future.failedFuture(StoreFailure.unfit("Object " + name + " exists in " + store.address()
+                        + " but is not listed under that name, so a restore would not find any data. Use a simpler"
+                        + " remote.store.prefix, or an object store with strongly consistent listings."));
+    }
+}

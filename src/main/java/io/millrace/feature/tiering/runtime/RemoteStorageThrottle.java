@@ -1,0 +1,60 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.common.Clock;
+import io.millrace.feature.tiering.s3.TransferThrottle;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+
+/**
+ * Throttles traffic in one direction between the broker and remote storage. A transfer is admitted once the bytes
+ * before it are paid off at the configured rate. A rate change also applies to waiting transfers. Thread-safe because
+ * callers form one queue and only its head updates the state.
+ */
+final class RemoteStorageThrottle implements TransferThrottle {
+    private static final double MS_PER_SECOND = 1e3;
+
+    /** The maximum delay before a rate change takes effect. */
+    private static final long LOOK_MS = 500;
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final LongSupplier bytesPerSecond;
+    private final AtomicReference<Future<Void>> last = new AtomicReference<>(Future.succeededFuture());
+
+    /** Bytes admitted but not yet paid off as of {@link #owedAtMs}. */
+    private double owedBytes;
+
+    private long owedAtMs;
+
+    /** @param bytesPerSecond supplies the current rate; {@code Long.MAX_VALUE} means unlimited */
+    RemoteStorageThrottle(Vertx vertx, Clock clock, LongSupplier bytesPerSecond) {
+        this.vertx = vertx;
+        this.clock = clock;
+        this.bytesPerSecond = bytesPerSecond;
+        this.owedAtMs = clock.monotonicMs();
+    }
+
+    @Override
+    public Future<Void> admit(long bytes) {
+        Promise<Void> turn = Promise.promise();
+        last.getAndSet(turn.future()).onComplete(before -> letGo(bytes, turn));
+        return turn.future();
+    }
+
+    private void letGo(long bytes, Promise<Void> turn) {
+        long rate = bytesPerSecond.getAsLong();
+        long nowMs = clock.monotonicMs();
+        owedBytes = rate == Long.MAX_VALUE ? 0 : Math.max(0, owedBytes - (nowMs - owedAtMs) / MS_PER_SECOND * rate);
+        owedAtMs = nowMs;
+        long waitMs = (long) Math.min(LOOK_MS, owedBytes / rate * MS_PER_SECOND);
+        if (waitMs > 0) {
+            vertx.setTimer(waitMs, later -> letGo(bytes, turn));
+        } else {
+            owedBytes += bytes;
+            turn.complete();
+        }
+    }
+}

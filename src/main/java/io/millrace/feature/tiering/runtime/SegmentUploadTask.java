@@ -1,0 +1,327 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.metadata.controller.TierDecisions;
+import io.millrace.metadata.controller.TierProposal;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.TableRetentionHold;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.log.RetentionHold.Span;
+import io.millrace.log.remote.UploadableSegment;
+import io.millrace.feature.tiering.format.Manifest;
+import io.millrace.feature.tiering.format.ManifestTracker;
+import io.millrace.feature.tiering.format.ManifestTracker.Draft;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.format.StoredSegment;
+import io.millrace.feature.tiering.s3.StoreSettings;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The leader's tiered storage task for one partition. It uploads closed segments, maintains the manifest, and triggers
+ * the deletion of expired objects. Runs one round at a time.
+ *
+ * <p>Confined to the context of {@link TieringScheduler}. Failed work is retried in the next round.
+ */
+final class SegmentUploadTask {
+    private static final Logger log = LoggerFactory.getLogger(SegmentUploadTask.class);
+
+    /** The maximum number of segments added per manifest. */
+    private static final int MOST_AT_ONCE = 8;
+
+    private final HostedPartition hosted;
+    private final TieredPartitionId key;
+    private final TieringContext tools;
+    private final SegmentDeletionTask deletions;
+
+    private final TableRetentionHold tableRetentionHold = new TableRetentionHold();
+
+    private @Nullable ManifestTracker ledger;
+
+    /**
+     * Consecutive segments uploaded in this leader epoch that are not in a committed manifest yet. Keeping them avoids
+     * a second upload when the metadata commit fails.
+     */
+    private final List<Copied> uploaded = new ArrayList<>();
+
+    private record Copied(StoredSegment segment, int lastEpoch) {}
+
+    SegmentUploadTask(HostedPartition hosted, TieringContext tools) {
+        this.hosted = hosted;
+        this.key =
+                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+        this.tools = tools;
+        this.deletions = new SegmentDeletionTask(hosted, tools);
+    }
+
+    HostedPartition hosted() {
+        return hosted;
+    }
+
+    /** Runs one round. The result is true if more segments may be ready for upload. */
+    Future<Boolean> round() {
+        PartitionSnapshot snapshot = hosted.snapshot();
+        TopicConfig config = hosted.log().config();
+        boolean wanted = config.tier().enabled()
+                || (config.tier().isTurnedOff() && hosted.tier().isPresent());
+        if (snapshot.closed().isPresent() || !wanted) {
+            ledger = null;
+            return Future.succeededFuture(false);
+        }
+        return open(snapshot.leaderEpoch()).compose(book -> {
+            long next = book.mark()
+                    .map(RemoteLogRange::endOffset)
+                    .orElseGet(() -> hosted.log().logStartOffset());
+            boolean ends = config.tier().isTurnedOff() || hasFilesBeforeWhatWasGivenUp(book);
+            boolean copies = !ends && !config.tier().copyDisabled();
+            List<Copied> begun = copies ? waiting(book, next) : new ArrayList<>();
+            long from = begun.isEmpty()
+                    ? next
+                    : begun.get(begun.size() - 1).segment().endOffset();
+            return due(config, below(snapshot))
+                    .compose(below -> copyFrom(book, from, below, copies ? MOST_AT_ONCE : 0, begun))
+                    .compose(copied -> conclude(book, config, copied).map(copied.size() == MOST_AT_ONCE))
+                    .compose(more -> deletions.round(book, ends).map(more));
+        });
+    }
+
+    /**
+     * Detects that tiering was re-enabled before the old objects were deleted. The deletion finishes first, so that
+     * uploads restart at the local log start offset.
+     */
+    private boolean hasFilesBeforeWhatWasGivenUp(ManifestTracker book) {
+        return book.mark()
+                .filter(mark -> mark.isGivenUp() && hosted.log().logStartOffset() < mark.endOffset())
+                .isPresent();
+    }
+
+    /**
+     * Returns the uploaded segments from offset {@code next} that only await a committed manifest. Forgets them if they
+     * no longer continue the remote log.
+     */
+    private List<Copied> waiting(ManifestTracker book, long next) {
+        boolean goesOn = !uploaded.isEmpty()
+                && uploaded.get(0).segment().baseOffset() == next
+                && uploaded.get(0).segment().term() == book.leaderEpoch();
+        if (!goesOn) {
+            uploaded.clear();
+        }
+        return new ArrayList<>(uploaded);
+    }
+
+    /** Returns the offset up to which the topic's config requires segments to be uploaded by now. */
+    private Future<Long> due(TopicConfig config, long below) {
+        return config.tier().isCopiedAtOnce()
+                ? Future.succeededFuture(below)
+                : tools.files()
+                        .run(() -> Math.min(
+                                below, hosted.log().copyDueEnd(tools.clock().nowMs())));
+    }
+
+    /**
+     * Returns the upload limit: only records that survive both a leader election and a crash of this broker are
+     * uploaded.
+     */
+    private long below(PartitionSnapshot snapshot) {
+        return Math.min(
+                Math.min(
+                        snapshot.lastStable().offset(), snapshot.highWatermark().offset()),
+                hosted.log().flushedEnd().offset());
+    }
+
+    /** Returns the ledger for this leader epoch, positioned at the committed manifest. */
+    private Future<ManifestTracker> open(int leaderEpoch) {
+        Optional<RemoteLogRange> mark = hosted.tier();
+        ManifestTracker open = ledger;
+        if (open != null && open.leaderEpoch() == leaderEpoch && open.isAbout(mark)) {
+            open.adopt(mark);
+            return Future.succeededFuture(open);
+        }
+        Future<Manifest> list = mark.isEmpty()
+                ? Future.succeededFuture(Manifest.EMPTY)
+                : tools.reads()
+                        .list(hosted, mark.get())
+                        // A lost manifest does not matter if its records are not needed. Their objects are deleted as
+                        // orphans.
+                        .recover(cause -> (mark.get().isEmpty()
+                                                || hosted.log().config().tier().isTurnedOff())
+                                        && TieredReads.isLasting(cause)
+                                ? Future.succeededFuture(Manifest.EMPTY)
+                                : Future.failedFuture(cause));
+        return list.map(manifest -> {
+            ManifestTracker book = open;
+            if (book == null || book.leaderEpoch() != leaderEpoch) {
+                book = new ManifestTracker(leaderEpoch, mark, manifest);
+            } else {
+                book.reopen(mark, manifest);
+            }
+            ledger = book;
+            return book;
+        });
+    }
+
+    // ---- uploads
+
+    private Future<List<Copied>> copyFrom(ManifestTracker book, long from, long below, int most, List<Copied> copied) {
+        if (copied.size() >= most) {
+            return Future.succeededFuture(copied);
+        }
+        return tools.files()
+                .run(() -> UploadableSegment.next(hosted.log(), from, below, StoreSettings.PART_BYTES))
+                .compose(next -> {
+                    if (next.isEmpty() || leavesGap(next.get(), from)) {
+                        return Future.succeededFuture(copied);
+                    }
+                    return upload(book, next.get()).compose(one -> {
+                        copied.add(one);
+                        uploaded.add(one);
+                        return copyFrom(book, one.segment().endOffset(), below, most, copied);
+                    });
+                })
+                // Keep the partial result, so that those segments are not uploaded again.
+                .recover(failed -> copied.isEmpty() ? Future.failedFuture(failed) : Future.succeededFuture(copied));
+    }
+
+    /**
+     * Returns whether records are missing between the remote log and the local segments that DeleteRecords did not
+     * remove. The round also ends if another leader has uploaded them in the meantime.
+     */
+    private boolean leavesGap(UploadableSegment next, long from) {
+        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> !known.isEmpty());
+        if (next.baseOffset() <= from
+                || mark.isEmpty()
+                || next.baseOffset() <= mark.get().startOffset()) {
+            return false;
+        }
+        if (mark.get().endOffset() <= from) {
+            log.error(
+                    "{}: the remote log ends at offset {}, but the local segments start at offset {}. Uploads and"
+                            + " deletions are suspended.",
+                    hosted.topicPartition(),
+                    from,
+                    next.baseOffset());
+        }
+        tools.close(next);
+        return true;
+    }
+
+    private Future<Copied> upload(ManifestTracker book, UploadableSegment copy) {
+        SegmentObject object =
+                SegmentObject.of(copy, book.leaderEpoch(), tools.random().nextLong());
+        StoredSegment segment = object.segment();
+        return tools.traffic()
+                .copies()
+                .count(
+                        segment.sizeBytes(),
+                        tools.store().ask(store -> store.upload(tools.store().key(key, segment), object.body())))
+                .onComplete(done -> tools.close(copy))
+                .map(done -> new Copied(segment, copy.lastEpoch()));
+    }
+
+    // ---- manifest
+
+    /** Writes a new manifest if anything changed, and commits it to the cluster metadata. */
+    private Future<Void> conclude(ManifestTracker book, TopicConfig config, List<Copied> copied) {
+        if (book.mark().isEmpty() && copied.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        List<StoredSegment> added = copied.stream().map(Copied::segment).toList();
+        List<StoredSegment> all = new ArrayList<>(book.manifest().segments());
+        all.addAll(added);
+        long end = all.isEmpty() ? 0 : all.get(all.size() - 1).endOffset();
+        long first = added.isEmpty() ? 0 : added.get(0).baseOffset();
+        long before = Math.max(
+                book.mark().map(RemoteLogRange::startOffset).orElse(first),
+                book.manifest().segments().isEmpty() ? first : 0);
+        long start = config.tier().enabled()
+                ? held(
+                        all,
+                        before,
+                        RemoteRetention.startOffset(
+                                all,
+                                before,
+                                hosted.log().bytesFrom(end),
+                                config,
+                                tools.clock().nowMs()),
+                        config)
+                : Math.max(before, book.mark().map(RemoteLogRange::endOffset).orElse(end));
+        boolean dropped = all.isEmpty() ? start > before : all.get(0).endOffset() <= start;
+        boolean due = book.wantsNewList() && deletions.isAnyDue(book);
+        if (added.isEmpty() && !dropped && !due) {
+            return Future.succeededFuture();
+        }
+        int lastEpoch = copied.isEmpty()
+                ? book.mark()
+                        .filter(kept -> config.tier().enabled())
+                        .map(RemoteLogRange::lastEpoch)
+                        .orElse(-1)
+                : copied.get(copied.size() - 1).lastEpoch();
+        return write(
+                book,
+                book.next(
+                        added,
+                        start,
+                        lastEpoch,
+                        tools.clock().nowMs(),
+                        tools.random().nextLong()));
+    }
+
+    /** Holds back retention until the records are in the topic's Iceberg table, if it has one. */
+    private long held(List<StoredSegment> all, long before, long start, TopicConfig config) {
+        List<Span> expired = all.stream()
+                .filter(segment -> segment.endOffset() > before && segment.endOffset() <= start)
+                .map(segment -> new Span(segment.baseOffset(), segment.endOffset()))
+                .toList();
+        int count = tableRetentionHold.release(
+                expired,
+                hosted.table().endOffset(),
+                config.table().enabled() ? config.table().holdRetentionMs() : 0,
+                tools.clock().nowMs());
+        return count == expired.size()
+                ? start
+                : count == 0 ? before : expired.get(count - 1).endOffset();
+    }
+
+    private Future<Void> write(ManifestTracker book, Draft draft) {
+        String name = tools.store().folder(key) + draft.name();
+        return tools.store()
+                .ask(store -> store.put(name, Buffer.buffer(draft.manifest().toBytes())))
+                .compose(written -> tools.metadata()
+                        .submit(state -> TierDecisions.change(
+                                state,
+                                new TierProposal(
+                                        key.topicId(),
+                                        key.partition(),
+                                        tools.nodeId(),
+                                        book.leaderEpoch(),
+                                        book.mark(),
+                                        draft.mark()))))
+                .compose(outcome -> {
+                    if (outcome instanceof Outcome.Done<Boolean> done) {
+                        if (done.value()) {
+                            book.accept(draft);
+                            uploaded.clear();
+                        }
+                        return Future.succeededFuture();
+                    }
+                    return Future.failedFuture(
+                            ((Outcome.Refused<Boolean>) outcome).refusal().message());
+                });
+    }
+
+    /** Returns the partition and its current manifest, for diagnostics. */
+    @Override
+    public String toString() {
+        return hosted.topicPartition() + " "
+                + hosted.tier().map(ObjectNames::manifest).orElse("not uploaded");
+    }
+}

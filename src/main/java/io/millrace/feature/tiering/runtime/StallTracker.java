@@ -1,0 +1,90 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.common.Clock;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.text.Amounts;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * Tracks stalled tasks of one kind and when each stall began. Remote storage can pass every health probe and still
+ * reject segments, for example when the bucket has reached its quota. Thread-safe; backed by a concurrent map.
+ *
+ * @param <K> the key that identifies a task
+ */
+final class StallTracker<K> {
+    /** Shorter stalls are normal for object stores and are not reported. */
+    static final long PATIENCE_MS = 60_000;
+
+    private static final int NAMED = 3;
+
+    /** Matches object names, which differ on every attempt. */
+    private static final Pattern OBJECT = Pattern.compile("[^/\\s]+\\.(seg|manifest|metadata|list|piece|bundle|index)");
+
+    private final Clock clock;
+    private final Map<K, Holdup> holdups = new ConcurrentHashMap<>();
+
+    /** A stalled task, with a human-readable name and the latest failure reason. Immutable. */
+    record Holdup(String what, long sinceMs, String why) {}
+
+    StallTracker(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Records that a task is stalled. Returns true if the stall or its reason is new. */
+    boolean add(K work, String what, String why) {
+        Holdup before = holdups.get(work);
+        holdups.put(work, new Holdup(what, before == null ? clock.monotonicMs() : before.sinceMs(), why));
+        return before == null || !gist(before.why()).equals(gist(why));
+    }
+
+    private static String gist(String why) {
+        return OBJECT.matcher(why).replaceAll("");
+    }
+
+    boolean has(K work) {
+        return holdups.containsKey(work);
+    }
+
+    void remove(K work) {
+        holdups.remove(work);
+    }
+
+    /** Drops the tasks that this broker is no longer responsible for. */
+    void keepOnly(Predicate<K> work) {
+        holdups.keySet().removeIf(work.negate());
+    }
+
+    /** Returns the persistent stalls of the matching tasks, longest first. */
+    List<Holdup> lasting(Predicate<K> work) {
+        long nowMs = clock.monotonicMs();
+        return holdups.entrySet().stream()
+                .filter(one -> nowMs - one.getValue().sinceMs() >= PATIENCE_MS && work.test(one.getKey()))
+                .map(Map.Entry::getValue)
+                .sorted(Comparator.comparingLong(Holdup::sinceMs).thenComparing(Holdup::what))
+                .toList();
+    }
+
+    /**
+     * Returns an alert message if any stall is persistent.
+     *
+     * @param beginning the start of the message, which the names of the stalled tasks follow
+     */
+    Optional<String> complaint(String beginning) {
+        List<Holdup> lasting = lasting(work -> true);
+        if (lasting.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> names = lasting.stream().map(Holdup::what).distinct().toList();
+        Holdup longest = lasting.get(0);
+        return Optional.of(beginning + " " + String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+                + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "") + ". This started "
+                + Amounts.duration(clock.monotonicMs() - longest.sinceMs()) + " ago. "
+                + EmbeddedMessage.ended(longest.why()));
+    }
+}

@@ -1,0 +1,133 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.feature.tiering.format.Manifest;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.format.StoredSegment;
+import io.millrace.feature.tiering.format.UnreadableObjectException;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.backup.StoreRequests;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * One component's access to the bucket. Uploads and reads use separate instances so that they do not block each other.
+ * Immutable.
+ */
+final class StoreAccess implements StoreRequests {
+    private static final int MAX_LIST_BYTES = 64 << 20;
+
+    private final ObjectStore store;
+    private final Optional<ObjectStore> hasty;
+    private final Supplier<ObjectNames> names;
+    private final RemoteStorageHealth health;
+    private final RemoteStorageProbe trial;
+
+    StoreAccess(ObjectStore store, Supplier<ObjectNames> names, RemoteStorageHealth health, RemoteStorageProbe trial) {
+        this(store, Optional.empty(), names, health, trial);
+    }
+
+    private StoreAccess(
+            ObjectStore store,
+            Optional<ObjectStore> hasty,
+            Supplier<ObjectNames> names,
+            RemoteStorageHealth health,
+            RemoteStorageProbe trial) {
+        this.store = store;
+        this.hasty = hasty;
+        this.names = names;
+        this.health = health;
+        this.trial = trial;
+    }
+
+    /**
+     * Returns a variant that first sends each request through a client with a short timeout. Hanging requests are
+     * retried on this instance's client, where they do not block healthy ones.
+     */
+    StoreAccess firstOver(ObjectStore hastyStore) {
+        return new StoreAccess(store, Optional.of(hastyStore), names, health, trial);
+    }
+
+    /**
+     * Sends a request and updates the health state. A failure is attributed to the single object if other objects are
+     * accessible, and to remote storage otherwise.
+     */
+    @Override
+    public <T> Future<T> ask(Function<ObjectStore, Future<T>> question) {
+        return ask(question, question);
+    }
+
+    /** Sends a request with separate functions for the short-timeout attempt and the long-timeout attempt. */
+    <T> Future<T> ask(Function<ObjectStore, Future<T>> inHaste, Function<ObjectStore, Future<T>> withPatience) {
+        return hasty.map(first -> inHaste.apply(first)
+                        .recover(cause ->
+                                StoreFailure.temporary(cause) ? withPatience.apply(store) : Future.failedFuture(cause)))
+                .orElseGet(() -> withPatience.apply(store))
+                .onSuccess(answer -> {
+                    if (health.trouble().isPresent()) {
+                        trial.run(); // Other operations may still be failing.
+                    }
+                })
+                .recover(this::judge);
+    }
+
+    private <T> Future<T> judge(Throwable cause) {
+        Optional<StoreFailure> alone = cause instanceof StoreFailure failure ? failure.alone() : Optional.empty();
+        if (alone.isEmpty() || health.trouble().isPresent()) {
+            health.failedAtWork(cause);
+            return Future.failedFuture(cause);
+        }
+        return trial.run().transform(tried -> {
+            if (tried.succeeded()) {
+                return Future.failedFuture(alone.get());
+            }
+            Throwable ofStore = tried.cause() instanceof StoreFailure ? tried.cause() : cause;
+            health.failed(ofStore);
+            return Future.failedFuture(ofStore);
+        });
+    }
+
+    ObjectNames names() {
+        return names.get();
+    }
+
+    String folder(TieredPartitionId partition) {
+        return names.get().folder(partition);
+    }
+
+    /** Returns the key prefix of a compacted log's backup. */
+    String backups(TieredPartitionId partition) {
+        return names.get().backups(partition);
+    }
+
+    /** Returns the key prefix of the backups of all compacted logs. */
+    String backups() {
+        return names.get().backups();
+    }
+
+    /** Returns the key prefix of the metadata backups. */
+    String metadata() {
+        return names.get().metadata();
+    }
+
+    String key(TieredPartitionId partition, StoredSegment segment) {
+        return folder(partition) + ObjectNames.segment(segment);
+    }
+
+    /** Reads the manifest that the {@link RemoteLogRange} refers to. */
+    Future<Manifest> list(TieredPartitionId partition, RemoteLogRange mark) {
+        String key = folder(partition) + ObjectNames.manifest(mark);
+        return ask(open -> open.read(key, MAX_LIST_BYTES)).compose(bytes -> {
+            try {
+                return Future.succeededFuture(Manifest.of(bytes.getBytes()));
+            } catch (UnreadableObjectException broken) {
+                return Future.failedFuture(
+                        StoreFailure.spoilt("Object " + key + " is unreadable: " + broken.getMessage() + "."));
+            }
+        });
+    }
+}

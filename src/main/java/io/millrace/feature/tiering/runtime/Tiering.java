@@ -1,0 +1,342 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.TierDecisions;
+import io.millrace.metadata.controller.TierProposal;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.remote.ChunkFiles;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.RequestCounts;
+import io.millrace.feature.tiering.s3.RequestRate;
+import io.millrace.feature.tiering.s3.TransferThrottle;
+import io.millrace.feature.tiering.backup.Steps;
+import io.millrace.feature.tiering.backup.TierCheck;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * The broker's tiered storage subsystem: segment uploads by leaders, remote reads, and health tracking. Thread-safe;
+ * its components are confined to their own contexts.
+ */
+public final class Tiering {
+    private static final long CHECK_MS = 10_000;
+    private static final long STOP_SECONDS = 20;
+
+    /** The timeout of the one small request sent at shutdown, so that an outage does not delay it. */
+    private static final long FAREWELL_SECONDS = 2;
+
+    /** The name of the alert for a remote storage outage. */
+    static final String AWAY = "remote_store_away";
+
+    private static final int UPLOAD_CONNECTIONS = 8;
+    private static final int READ_CONNECTIONS = 16;
+    private static final int UPLOAD_ATTEMPTS = 5;
+
+    /** Attempts with the short timeout. One more with the long timeout follows. */
+    private static final int READ_ATTEMPTS = 2;
+
+    /** A read that is idle for this long is retried on another connection. */
+    private static final int HASTE_MS = 3_000;
+
+    /** The read cache uses at most a tenth of the disk. */
+    private static final int CACHE_SHARE = 10;
+
+    private final Ports ports;
+    private final RemoteStoreConfig config;
+    private final StoreCredentials credentials;
+    private final ObjectStore uploads;
+    private final ObjectStore downloads;
+    private final ObjectStore slowDownloads;
+    private final StoreAccess access;
+    private final RemoteStorageHealth health;
+    private final RemoteStorageProbe trial;
+    private final BlockingPool files;
+    private final TieringScheduler upkeep;
+    private final RemoteSegmentVerifier checks;
+    private final Backups backups;
+    private final DuplicateBrokerDetector twins;
+    private final Context control;
+    private final TieredReads reads;
+    private final ReadCache cache;
+    private final RemoteTrafficMetrics traffic = new RemoteTrafficMetrics();
+    private final RequestRate requests;
+    private final Supplier<RemoteStoreConfig> inForce;
+    private long checkTimer;
+
+    /**
+     * The broker services that tiered storage depends on. Immutable.
+     *
+     * @param control a context with a dedicated thread for the S3 connections, so that their traffic does not delay
+     *     clients
+     * @param standalone whether the broker runs without a cluster
+     */
+    public record Ports(
+            Vertx vertx,
+            Context control,
+            int nodeId,
+            boolean standalone,
+            ClusterView cluster,
+            MetadataCommands metadata,
+            HostedPartitions directory,
+            Clock clock,
+            RandomGenerator random,
+            Path cacheDirectory,
+            ChunkFiles chunkFiles,
+            Map<String, String> environment) {}
+
+    /**
+     * Creates the components without sending any requests.
+     *
+     * @param inForce supplies the current config, because rate limits can change at runtime
+     * @throws IOException if the read cache directory cannot be cleared or the truststore is unusable
+     */
+    public Tiering(Ports ports, Supplier<RemoteStoreConfig> inForce) throws IOException {
+        this.ports = ports;
+        this.inForce = inForce;
+        this.config = inForce.get();
+        this.credentials = new StoreCredentials(config, ports.environment());
+        S3SettingsFactory ways = new S3SettingsFactory(config, credentials);
+        this.health = new RemoteStorageHealth(ports.clock());
+        this.files = new BlockingPool(ports.vertx(), "millrace-tier", 4);
+        this.uploads = new ObjectStore(
+                ports.vertx(),
+                ways.settings(
+                        UPLOAD_CONNECTIONS,
+                        UPLOAD_ATTEMPTS,
+                        pace(() -> inForce.get().copyBytesPerSecond())),
+                ports.clock());
+        TransferThrottle reading = pace(() -> inForce.get().fetchBytesPerSecond());
+        this.downloads = new ObjectStore(
+                ports.vertx(), ways.settings(READ_CONNECTIONS, READ_ATTEMPTS, reading), ports.clock(), HASTE_MS);
+        this.slowDownloads = new ObjectStore(ports.vertx(), ways.settings(READ_CONNECTIONS, 1, reading), ports.clock());
+        this.requests = new RequestRate(
+                () -> uploads.requests().plus(downloads.requests()).plus(slowDownloads.requests()), ports.clock());
+        Supplier<ObjectNames> names =
+                () -> new ObjectNames(config.prefix(), ports.cluster().image().clusterId());
+        this.trial = new RemoteStorageProbe(
+                uploads,
+                () -> config.prefix() + ports.cluster().image().clusterId() + "/check-" + ports.nodeId(),
+                health);
+        this.access = new StoreAccess(uploads, names, health, trial);
+        Path directory = emptied(ports.cacheDirectory());
+        long share = Files.getFileStore(directory).getTotalSpace() / CACHE_SHARE;
+        this.cache = new ReadCache(ports.clock(), Math.min(config.cacheBytes(), share));
+        this.control = ports.control();
+        this.twins = new DuplicateBrokerDetector(
+                ports.vertx(),
+                access,
+                () -> names.get().processes(ports.nodeId()),
+                HexFormat.of().toHexDigits(ports.random().nextLong()),
+                ports.clock());
+        StoreAccess forReads = new StoreAccess(slowDownloads, names, health, trial).firstOver(downloads);
+        ChunkLoader loads = new ChunkLoader(forReads, traffic, cache, files, ports.chunkFiles(), directory, control);
+        this.reads = new TieredReads(
+                loads, new UnreadableRanges(ports.clock()), ports.vertx(), control, files, ports.clock());
+        TieringContext tools = new TieringContext(
+                ports.nodeId(),
+                access,
+                reads,
+                traffic,
+                ports.metadata(),
+                files,
+                ports.clock(),
+                ports.random(),
+                config.deleteDelayMs(),
+                config.orphanAgeMs(),
+                config.deletedTopicsMs(),
+                twins::alone);
+        this.checks = new RemoteSegmentVerifier(ports.directory(), loads, tools);
+        this.upkeep = new TieringScheduler(ports.vertx(), control, ports.directory(), ports.cluster(), tools, checks);
+        this.backups =
+                new Backups(ports.vertx(), control, ports.directory(), ports.cluster(), tools, ports.standalone());
+    }
+
+    private TransferThrottle pace(LongSupplier bytesPerSecond) {
+        return new RemoteStorageThrottle(ports.vertx(), ports.clock(), bytesPerSecond);
+    }
+
+    /** Creates an S3 client for read-only use outside a running broker. */
+    public static ObjectStore reader(
+            Vertx vertx, RemoteStoreConfig config, Map<String, String> environment, Clock clock) throws IOException {
+        S3SettingsFactory ways = new S3SettingsFactory(config, new StoreCredentials(config, environment));
+        return new ObjectStore(vertx, ways.settings(READ_CONNECTIONS, UPLOAD_ATTEMPTS, TransferThrottle.FREE), clock);
+    }
+
+    /** Clears the cache files of the previous run, which cannot be reused. */
+    private static Path emptied(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                Files.deleteIfExists(file);
+            }
+        }
+        return directory;
+    }
+
+    public void start() {
+        check();
+        checkTimer = ports.vertx().setPeriodic(CHECK_MS, ignored -> {
+            requests.sample();
+            files.run(() -> {
+                credentials.refresh();
+                return null;
+            });
+            if (health.trouble().isPresent()) {
+                check();
+            } else {
+                reads.look();
+            }
+        });
+        control.runOnContext(ignored -> twins.start());
+        upkeep.start(config.intervalMs());
+        backups.start(config.backupIntervalMs());
+    }
+
+    private void check() {
+        control.runOnContext(ignored -> trial.run());
+    }
+
+    /** Stops tiered storage. Completes when all its file I/O has finished. */
+    public Future<Void> stop() {
+        ports.vertx().cancelTimer(checkTimer);
+        Future<Void> ended = Future.join(upkeep.stop(), backups.stop()).mapEmpty();
+        Promise<Void> left = Promise.promise();
+        control.runOnContext(ignored -> twins.stop().onComplete(done -> left.complete()));
+        return left.future()
+                .timeout(FAREWELL_SECONDS, TimeUnit.SECONDS)
+                .transform(done -> Future.join(uploads.close(), downloads.close(), slowDownloads.close()))
+                .transform(closed -> ended.timeout(STOP_SECONDS, TimeUnit.SECONDS))
+                .transform(done -> files.drain());
+    }
+
+    public TieredReads reads() {
+        return reads;
+    }
+
+    /** Returns the estimator of how much tiered data a config change would delete. */
+    public RemoteRetentionEstimator losses() {
+        return new RemoteRetentionEstimator(ports.directory(), access, control, files, ports.clock());
+    }
+
+    /** Returns the view of upload progress by topic. */
+    public UploadStatus standing() {
+        return new UploadStatus(ports.directory(), health, upkeep.holdups(), requests, ports.clock());
+    }
+
+    /**
+     * Returns a line for each range of a topic's tiered records that the bucket lacks. Fails if remote storage is
+     * unavailable.
+     */
+    public Future<List<String>> missingRecords(TopicRegistration topic) {
+        Promise<List<String>> result = Promise.promise();
+        control.runOnContext(ignored -> Steps.guarded(() -> TierCheck.missing(
+                        access, access.names(), ports.cluster().image(), topic))
+                .onComplete(result));
+        return result.future();
+    }
+
+    public RemoteStorageHealth health() {
+        return health;
+    }
+
+    /**
+     * Returns the messages of the active tiered storage alerts, by alert name. An outage must have lasted at least
+     * {@code lastingMs}.
+     */
+    public Map<String, String> complaints(long lastingMs) {
+        Map<String, String> complaints = new TreeMap<>();
+        health.complaint(lastingMs).ifPresent(sentence -> complaints.put(AWAY, sentence));
+        if (health.trouble().isEmpty()) {
+            upkeep.holdups()
+                    .complaint("Uploads or deletions in remote storage are failing for")
+                    .ifPresent(sentence -> complaints.put("remote_copies_held_up", sentence));
+            backups.complaint().ifPresent(sentence -> complaints.put("remote_backups_held_up", sentence));
+            reads.waiting().ifPresent(sentence -> complaints.put("remote_reads_held_up", sentence));
+        }
+        reads.complaint().ifPresent(sentence -> complaints.put("remote_records_unreadable", sentence));
+        checks.complaint().ifPresent(sentence -> complaints.put("remote_copies_missing", sentence));
+        twins.complaint().ifPresent(sentence -> complaints.put("remote_store_shared", sentence));
+        return complaints;
+    }
+
+    /** Adds the traffic and request metrics. */
+    void addTrafficTo(Exposition out) {
+        traffic.addTo(out);
+        RequestCounts total = requests.total();
+        out.counter("millrace_remote_store_requests_total", "Requests to remote storage, including retries")
+                .sample(total.writes(), "operation", "write")
+                .sample(total.lists(), "operation", "list")
+                .sample(total.reads(), "operation", "read")
+                .sample(total.deletes(), "operation", "delete");
+        RemoteStoreConfig prices = inForce.get();
+        out.gauge(
+                        "millrace_remote_store_request_cost_per_month",
+                        "Projected monthly cost of remote storage requests, at the rate of the last hour")
+                .sample(requests.perMonth().cost(prices.pricePer1000Writes(), prices.pricePer1000Reads()));
+    }
+
+    /** Returns the size of the read cache on disk. */
+    public long cachedBytes() {
+        return cache.sizeBytes();
+    }
+
+    /** Returns the bucket address for display. */
+    public String address() {
+        return uploads.address().toString();
+    }
+
+    /** Advances the remote log start offset of a partition that this broker leads. The objects are deleted later. */
+    public static Future<Outcome<Boolean>> deleteBefore(
+            MetadataCommands metadata, int nodeId, HostedPartition hosted, long offset) {
+        Optional<RemoteLogRange> mark = hosted.tier();
+        if (mark.isEmpty() || mark.get().startOffset() >= offset) {
+            return Future.succeededFuture(Outcome.done(true));
+        }
+        return metadata.submit(state -> {
+                    Optional<RemoteLogRange> now = state.image()
+                            .tier(hosted.topicId(), hosted.topicPartition().partition());
+                    return now.isEmpty()
+                            ? new Decision<>(List.of(), true)
+                            : TierDecisions.change(
+                                    state,
+                                    new TierProposal(
+                                            hosted.topicId(),
+                                            hosted.topicPartition().partition(),
+                                            nodeId,
+                                            hosted.snapshot().leaderEpoch(),
+                                            now,
+                                            now.get().startingAt(offset)));
+                })
+                .map(outcome -> outcome instanceof Outcome.Done<Boolean> done && !done.value()
+                        ? Outcome.refused(
+                                Reason.NOT_LEADER, "This broker is no longer the leader of " + hosted.topicPartition())
+                        : outcome);
+    }
+}

@@ -1,0 +1,282 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.metadata.controller.SoftDeleteDecisions;
+import io.millrace.metadata.controller.TierDecisions;
+import io.millrace.common.Outcome;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.backup.Steps;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Schedules the upload and deletion rounds of the partitions that this broker leads, a few at a time, and deletes the
+ * objects of deleted topics.
+ *
+ * <p>Confined to the context that created it.
+ */
+final class TieringScheduler {
+    private static final Logger log = LoggerFactory.getLogger(TieringScheduler.class);
+
+    private static final int AT_ONCE = 4;
+    private static final int FAILED_AT_ONCE = 2;
+    private static final int MOST_SWEPT = 100;
+
+    private final Vertx vertx;
+    private final Context control;
+    private final HostedPartitions directory;
+    private final ClusterView cluster;
+    private final TieringContext tools;
+    private final RemoteSegmentVerifier checks;
+    private final StallTracker<HostedPartition> stallTracker;
+    private final Map<HostedPartition, SegmentUploadTask> leaders = new HashMap<>();
+    private final Set<SegmentUploadTask> due = new LinkedHashSet<>();
+    private final Set<SegmentUploadTask> underWay = new HashSet<>();
+
+    /** When the prefix of each deleted partition was first found empty. */
+    private final Map<TieredPartitionId, Long> emptyMs = new HashMap<>();
+
+    private final Promise<Void> ended = Promise.promise();
+    private boolean pumping;
+    private boolean sweeping;
+    private boolean stopped;
+
+    TieringScheduler(
+            Vertx vertx,
+            Context control,
+            HostedPartitions directory,
+            ClusterView cluster,
+            TieringContext tools,
+            RemoteSegmentVerifier checks) {
+        this.checks = checks;
+        this.vertx = vertx;
+        this.control = control;
+        this.directory = directory;
+        this.cluster = cluster;
+        this.tools = tools;
+        this.stallTracker = new StallTracker<>(tools.clock());
+    }
+
+    void start(long intervalMs) {
+        control.runOnContext(ignored -> repeat(intervalMs));
+    }
+
+    private void repeat(long intervalMs) {
+        if (!stopped) {
+            vertx.setTimer(intervalMs, ignored -> repeat(intervalMs));
+            attempt("uploads and deletions", this::look);
+            attempt("checks of uploaded segments", checks::look);
+        }
+    }
+
+    private static void attempt(String what, Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException failure) {
+            log.error("Failed to schedule the {} in tiered storage. Retrying in the next interval.", what, failure);
+        }
+    }
+
+    private void look() {
+        ClusterImage image = cluster.image();
+        Set<HostedPartition> here = new HashSet<>();
+        for (HostedPartition hosted : directory.all()) {
+            boolean tiered =
+                    hosted.log().config().tier().enabled() || hosted.tier().isPresent();
+            boolean mirrors = image.mirrors().sourceOf(hosted.topicId()).isPresent();
+            if (tiered && !mirrors && hosted.snapshot().closed().isEmpty()) {
+                here.add(hosted);
+                SegmentUploadTask leader =
+                        leaders.computeIfAbsent(hosted, first -> new SegmentUploadTask(hosted, tools));
+                if (!underWay.contains(leader)) {
+                    due.add(leader);
+                }
+            }
+        }
+        leaders.keySet().retainAll(here);
+        stallTracker.keepOnly(here::contains);
+        due.removeIf(leader -> !here.contains(leader.hosted()));
+        pump();
+        if (image.controllerId() == tools.nodeId()
+                && !sweeping
+                && tools.mayDelete().getAsBoolean()) {
+            sweep(image);
+        }
+    }
+
+    /** A round that completes at once calls this again; the loop that is running takes the next one, so the stack stays flat. */
+    private void pump() {
+        if (pumping) {
+            return;
+        }
+        pumping = true;
+        try {
+            startRounds();
+        } finally {
+            pumping = false;
+        }
+    }
+
+    private void startRounds() {
+        while (!stopped && underWay.size() < AT_ONCE) {
+            SegmentUploadTask leader = next();
+            if (leader == null) {
+                return;
+            }
+            underWay.add(leader);
+            Steps.guarded(leader::round).onComplete(done -> {
+                underWay.remove(leader);
+                if (!stopped) {
+                    note(leader.hosted(), done.cause());
+                }
+                if (done.succeeded() && done.result()) {
+                    due.add(leader);
+                }
+                endIfDone();
+                pump();
+            });
+        }
+    }
+
+    /** Partitions whose last round failed may hang again, so they get only some of the slots. */
+    private @Nullable SegmentUploadTask next() {
+        boolean takesFailed = underWay.stream()
+                        .filter(leader -> stallTracker.has(leader.hosted()))
+                        .count()
+                < FAILED_AT_ONCE;
+        for (Iterator<SegmentUploadTask> waiting = due.iterator(); waiting.hasNext(); ) {
+            SegmentUploadTask leader = waiting.next();
+            if (takesFailed || !stallTracker.has(leader.hosted())) {
+                waiting.remove();
+                return leader;
+            }
+        }
+        return null;
+    }
+
+    /** Logs each cause of a partition's failure once. A general outage is logged elsewhere, for all partitions. */
+    private void note(HostedPartition hosted, @Nullable Throwable cause) {
+        if (cause == null) {
+            stallTracker.remove(hosted);
+            return;
+        }
+        String why = String.valueOf(cause.getMessage());
+        boolean ofStore = cause instanceof StoreFailure && !StoreFailure.ofObject(cause);
+        if (stallTracker.add(hosted, hosted.topicPartition().toString(), why) && !ofStore) {
+            log.warn("{}: uploads or deletions failed and will be retried: {}", hosted.topicPartition(), why);
+        }
+    }
+
+    /** Returns the partitions whose rounds are failing. May be called from any thread. */
+    StallTracker<HostedPartition> holdups() {
+        return stallTracker;
+    }
+
+    // ---- deleted topics
+
+    /**
+     * Deletes the objects of deleted partitions. An empty prefix is checked again before it is forgotten, because
+     * requests from the last leader may have been in flight.
+     */
+    private void sweep(ClusterImage image) {
+        boolean deleted = image.tiers().keySet().stream()
+                .anyMatch(key -> image.topic(key.topicId()).isEmpty());
+        if (!deleted) {
+            emptyMs.clear();
+            return;
+        }
+        sweeping = true;
+        Steps.guarded(() -> tools.metadata()
+                        .submit(state ->
+                                SoftDeleteDecisions.sweep(state, tools.clock().nowMs(), tools.shelfMs())))
+                .compose(outcome -> outcome instanceof Outcome.Done<List<TieredPartitionId>> done
+                        ? sweep(done.value())
+                        : Future.failedFuture(((Outcome.Refused<List<TieredPartitionId>>) outcome)
+                                .refusal()
+                                .message()))
+                .onComplete(end -> {
+                    sweeping = false;
+                    endIfDone();
+                    if (end.failed()) {
+                        log.warn(
+                                "Failed to delete the objects of deleted topics. Retrying later: {}",
+                                String.valueOf(end.cause().getMessage()));
+                    }
+                });
+    }
+
+    private Future<Void> sweep(List<TieredPartitionId> over) {
+        List<TieredPartitionId> gone = over.stream().limit(MOST_SWEPT).toList();
+        emptyMs.keySet().retainAll(new HashSet<>(gone));
+        List<TieredPartitionId> swept = new ArrayList<>();
+        Future<Void> done = Future.succeededFuture();
+        for (TieredPartitionId key : gone) {
+            done = done.compose(before -> deleteAll(tools.store().folder(key), false))
+                    .onSuccess(deleted -> {
+                        if (isEmptyForGood(key, deleted)) {
+                            swept.add(key);
+                        }
+                    })
+                    .mapEmpty();
+        }
+        return done.compose(all -> swept.isEmpty()
+                ? Future.succeededFuture()
+                : tools.metadata()
+                        .submit(state -> TierDecisions.forget(state, swept))
+                        .mapEmpty());
+    }
+
+    private boolean isEmptyForGood(TieredPartitionId key, boolean deleted) {
+        long nowMs = tools.clock().monotonicMs();
+        long sinceMs = emptyMs.merge(key, nowMs, (before, now) -> deleted ? now : before);
+        return !deleted && nowMs - sinceMs >= tools.deleteDelayMs();
+    }
+
+    /** The result is true if any object was deleted. */
+    private Future<Boolean> deleteAll(String folder, boolean deletedBefore) {
+        if (stopped) {
+            return Future.failedFuture("the broker is shutting down");
+        }
+        return tools.store().ask(store -> store.list(folder, "")).compose(page -> {
+            Future<Void> deleted =
+                    Steps.forEach(page.objects(), object -> tools.store().ask(store -> store.delete(object.key())));
+            return page.objects().isEmpty()
+                    ? Future.succeededFuture(deletedBefore)
+                    : deleted.compose(all -> deleteAll(folder, true));
+        });
+    }
+
+    /** Stops starting new work. Completes when the work in progress has finished. */
+    Future<Void> stop() {
+        control.runOnContext(ignored -> {
+            stopped = true;
+            checks.stop();
+            due.clear();
+            endIfDone();
+        });
+        return ended.future();
+    }
+
+    private void endIfDone() {
+        if (stopped && underWay.isEmpty() && !sweeping) {
+            ended.tryComplete();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.common.text.Amounts;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A contiguous range of unreadable offsets in a partition, as reported to operators. Immutable.
+ *
+ * @param next the first readable offset after the range
+ * @param why the failure reason of the first object
+ */
+record UnreadableRange(TopicPartition partition, long from, long next, String why) {
+    private static final int NAMED = 3;
+
+    /** Returns an alert message with the problem and its remedy, or empty if there are no ranges. */
+    static Optional<String> complaint(List<UnreadableRange> runs) {
+        if (runs.isEmpty()) {
+            return Optional.empty();
+        }
+        UnreadableRange first = runs.get(0);
+        String more = runs.size() > NAMED
+                ? ", and " + Amounts.count(runs.size() - NAMED, "more gap") + " listed in the broker log"
+                : "";
+        return Optional.of("Records in remote storage are unreadable: "
+                + runs.stream().limit(NAMED).map(UnreadableRange::describe).collect(Collectors.joining("; ")) + more
+                + ". "
+                + first.why() + " Restore the original object, or move consumer groups past the gap: millrace group"
+                + " reset-offsets GROUP --topic " + first.partition().topic() + ":"
+                + first.partition().partition() + " --to " + first.next() + " --execute");
+    }
+
+    private String describe() {
+        return partition + " from offset " + from + " to " + (next - 1) + " (the next readable offset is " + next + ")";
+    }
+}

@@ -1,0 +1,180 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.Clock;
+import io.millrace.partition.HostedPartition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The offset ranges in remote storage that are unreadable because their objects are missing, corrupt or access is
+ * denied. A range is tracked until it becomes readable or is deleted. Thread-safe: only {@link UnreadableRangeMonitor} writes, and
+ * any thread may read.
+ */
+final class UnreadableRanges {
+    /** How long a transient failure of a single object may last before it counts as persistent. */
+    private static final long PATIENCE_MS = 60_000;
+
+    /** The initial backoff before a recovery check that requires a full download. */
+    private static final long AGAIN_MS = 9_000;
+
+    private static final int MOST_DOUBLED = 5;
+
+    private final Clock clock;
+    private final Map<TieredPartitionId, NavigableMap<Long, Hole>> holes = new ConcurrentHashMap<>();
+
+    /**
+     * An unreadable offset range. Immutable.
+     *
+     * @param to the end offset, exclusive
+     * @param lasting whether readers get an error instead of waiting
+     * @param againMs the time of the next recovery check
+     */
+    record Hole(
+            HostedPartition hosted,
+            long from,
+            long to,
+            String why,
+            boolean lasting,
+            long sinceMs,
+            long againMs,
+            int looks) {
+        /** Returns whether these records can no longer be fetched anyway. */
+        boolean isOver() {
+            return hosted.snapshot().closed().isPresent()
+                    || to <= hosted.firstOffset()
+                    || hosted.tier().filter(mark -> mark.has(to - 1)).isEmpty();
+        }
+    }
+
+    UnreadableRanges(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Records an unreadable range. Returns true if it has just become persistent. */
+    boolean add(HostedPartition hosted, UnreadableRecordsException what) {
+        long nowMs = clock.monotonicMs();
+        NavigableMap<Long, Hole> there =
+                holes.computeIfAbsent(TieredReads.keyOf(hosted), first -> new ConcurrentSkipListMap<>());
+        Hole before = there.get(what.from());
+        long sinceMs = before == null ? nowMs : before.sinceMs();
+        boolean early = before != null && nowMs < before.againMs(); // Another reader hit the same range.
+        int looks = before == null ? 0 : early ? before.looks() : before.looks() + 1;
+        long pauseMs = what.costly() ? AGAIN_MS << Math.min(looks, MOST_DOUBLED) : 0;
+        long againMs = before != null && early ? before.againMs() : nowMs + pauseMs;
+        Hole now = new Hole(
+                hosted,
+                what.from(),
+                what.to(),
+                what.sentence(),
+                what.lasting() || nowMs - sinceMs >= PATIENCE_MS,
+                sinceMs,
+                againMs,
+                looks);
+        there.put(now.from(), now);
+        there.subMap(now.from(), false, now.to(), false).clear();
+        Map.Entry<Long, Hole> below = there.lowerEntry(now.from());
+        if (below != null && below.getValue().to() > now.from()) {
+            there.remove(below.getKey()); // The wider range recorded earlier is stale.
+        }
+        return now.lasting() && (before == null || !before.lasting());
+    }
+
+    /** Records that the offset was read successfully. Removes and returns the range that contained it, if any. */
+    Optional<Hole> well(HostedPartition hosted, long offset) {
+        NavigableMap<Long, Hole> there = holes.get(TieredReads.keyOf(hosted));
+        Optional<Hole> hole = in(there, offset);
+        hole.ifPresent(this::remove);
+        return hole;
+    }
+
+    void remove(Hole hole) {
+        holes.computeIfPresent(TieredReads.keyOf(hole.hosted()), (key, there) -> {
+            there.remove(hole.from(), hole);
+            return there.isEmpty() ? null : there;
+        });
+    }
+
+    /** Returns the ranges that are due for a recovery check, most overdue first. */
+    List<Hole> due(int most) {
+        long nowMs = clock.monotonicMs();
+        return holes.values().stream()
+                .flatMap(there -> there.values().stream())
+                .filter(hole -> hole.againMs() <= nowMs)
+                .sorted(Comparator.comparingLong(Hole::againMs))
+                .limit(most)
+                .toList();
+    }
+
+    /** Returns the persistently unreadable range that contains the offset. */
+    Optional<Hole> at(HostedPartition hosted, long offset) {
+        return in(holes.get(TieredReads.keyOf(hosted)), offset).filter(Hole::lasting);
+    }
+
+    private static Optional<Hole> in(@Nullable NavigableMap<Long, Hole> there, long offset) {
+        Map.Entry<Long, Hole> entry = there == null ? null : there.floorEntry(offset);
+        return Optional.ofNullable(entry).map(Map.Entry::getValue).filter(hole -> hole.to() > offset);
+    }
+
+    /**
+     * Returns the first readable offset at or after the given one: the end of all adjacent unreadable ranges, or the
+     * local log start offset.
+     */
+    long readableFrom(HostedPartition hosted, long offset) {
+        long next = offset;
+        for (Optional<Hole> hole = at(hosted, next); hole.isPresent(); hole = at(hosted, next)) {
+            next = hole.get().to();
+        }
+        long local = hosted.log().logStartOffset();
+        return local > offset ? Math.min(next, local) : next;
+    }
+
+    /** Describes the range for a reader, including the unreadable ranges directly after it. */
+    String describe(Hole hole) {
+        return describe(hole, readableFrom(hole.hosted(), hole.from()));
+    }
+
+    /** Describes only this range, for the broker log, which has one line per object. */
+    String describeAlone(Hole hole) {
+        return describe(hole, hole.to());
+    }
+
+    private String describe(Hole hole, long end) {
+        return ("%s: offsets %d to %d in remote storage are unreadable. %s Restore the original object, or"
+                        + " resume at offset %d.")
+                .formatted(
+                        hole.hosted().topicPartition(),
+                        hole.from(),
+                        end - 1,
+                        hole.why(),
+                        readableFrom(hole.hosted(), hole.from()));
+    }
+
+    /** Returns the unreadable ranges with adjacent ones merged, excluding those that are also on local disk. */
+    List<UnreadableRange> runs() {
+        List<UnreadableRange> runs = new ArrayList<>();
+        for (NavigableMap<Long, Hole> there : holes.values()) {
+            long done = -1;
+            for (Hole hole : there.values()) {
+                HostedPartition hosted = hole.hosted();
+                long from = Math.max(hole.from(), hosted.firstOffset());
+                if (from >= done
+                        && hole.lasting()
+                        && !hole.isOver()
+                        && from < hosted.log().logStartOffset()) {
+                    done = readableFrom(hosted, from);
+                    runs.add(new UnreadableRange(hosted.topicPartition(), from, done, hole.why()));
+                }
+            }
+        }
+        runs.sort(Comparator.comparing(run -> run.partition().toString()));
+        return runs;
+    }
+}

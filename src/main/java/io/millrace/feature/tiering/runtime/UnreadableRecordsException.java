@@ -1,0 +1,79 @@
+package io.millrace.feature.tiering.runtime;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.feature.tiering.s3.StoreFailure;
+import io.millrace.feature.tiering.s3.StoreFailure.Kind;
+
+/**
+ * Signals that an offset range is unreadable because of a problem with its object, rather than an outage or a problem
+ * with the reader. Immutable.
+ */
+final class UnreadableRecordsException extends RuntimeException {
+    private static final String ELSEWHERE =
+            " If remote.store.endpoint, remote.store.bucket or remote.store.prefix was changed, no data"
+                    + " is lost. Revert the change, and do not skip or delete any records.";
+
+    private final String sentence;
+    private final long from;
+    private final long to;
+    private final boolean lasting;
+    private final boolean costly;
+
+    private UnreadableRecordsException(StoreFailure cause, String more, long from, long to, boolean costly) {
+        super(cause.sentence() + more, null, false, false);
+        this.sentence = cause.sentence() + more;
+        this.from = from;
+        this.to = to;
+        this.lasting = cause.kind() != Kind.TEMPORARY;
+        this.costly = costly;
+    }
+
+    /**
+     * Wraps a failure that is specific to the object holding the given offsets. Returns any other failure unchanged.
+     */
+    static Throwable of(Throwable cause, long from, long to) {
+        return StoreFailure.ofObject(cause)
+                ? new UnreadableRecordsException((StoreFailure) cause, "", from, to, false)
+                : cause;
+    }
+
+    /** Wraps a failure to read the manifest, which affects all remote records of the partition. */
+    static Throwable ofList(Throwable cause, RemoteLogRange mark) {
+        String more = " This object is the partition's manifest." + (StoreFailure.missing(cause) ? ELSEWHERE : "")
+                + " Uploads are suspended until the manifest is restored or all records before offset "
+                + mark.endOffset() + " are deleted.";
+        return StoreFailure.ofObject(cause)
+                ? new UnreadableRecordsException(
+                        (StoreFailure) cause, more, mark.startOffset(), mark.endOffset(), false)
+                : cause;
+    }
+
+    /** Creates the exception for records that were downloaded but are corrupt. */
+    static UnreadableRecordsException damaged(String sentence, long from, long to) {
+        return new UnreadableRecordsException(StoreFailure.spoilt(sentence), "", from, to, true);
+    }
+
+    /** Returns the description of the object's problem. */
+    String sentence() {
+        return sentence;
+    }
+
+    long from() {
+        return from;
+    }
+
+    /** Returns the end offset, exclusive. */
+    long to() {
+        return to;
+    }
+
+    /** Returns whether the failure is known to be permanent. */
+    boolean lasting() {
+        return lasting;
+    }
+
+    /** Returns whether checking for recovery requires a full download. */
+    boolean costly() {
+        return costly;
+    }
+}

@@ -1,0 +1,339 @@
+package io.millrace.feature.tiering.s3;
+
+import io.millrace.common.Clock;
+import io.millrace.feature.tiering.s3.ObjectBody.Part;
+import io.millrace.feature.tiering.s3.StoreFailure.Kind;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * An S3 client for one bucket. It writes whole objects, reads byte ranges, lists and deletes. Transient errors are
+ * retried for a few seconds, and failures surface as a {@link StoreFailure} with a user-facing message. A failed write
+ * may still take effect, now or later.
+ *
+ * <p>A response is a success only if it passes {@link ResponseCheck}.
+ *
+ * <p>Thread-safe because its only state is the request counts and the closed flag. Futures complete on the caller's
+ * context.
+ */
+public final class ObjectStore {
+    private static final int ERROR_BYTES = 64 << 10;
+    private static final int HEAD_BYTES = 4 << 10;
+    private static final int LIST_BYTES = 8 << 20;
+    private static final long FIRST_PAUSE_MS = 200;
+
+    /** The idle timeout, both for responses and for request bodies being sent. */
+    private static final int SILENCE_MS = 60_000;
+
+    private final Vertx vertx;
+    private final StoreSettings settings;
+    private final Clock clock;
+    private final StoreClient client;
+    private final AtomicReference<RequestCounts> requests = new AtomicReference<>(RequestCounts.NONE);
+    private volatile boolean closed;
+
+    public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock) {
+        this(vertx, settings, clock, SILENCE_MS);
+    }
+
+    /** Creates a client that aborts a request after {@code silenceMs} of inactivity, or five times that in total. */
+    public ObjectStore(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
+        this.vertx = vertx;
+        this.settings = settings;
+        this.clock = clock;
+        this.client = new StoreClient(vertx, settings, clock, silenceMs);
+    }
+
+    /** A listed object with its size and its modification time as the object store reports it. */
+    public record Listed(String key, long sizeBytes, String modified) {}
+
+    /**
+     * One page of a listing.
+     *
+     * @param next the continuation token; empty on the last page
+     */
+    public record Page(List<Listed> objects, String next, String now) {}
+
+    public StoreAddress address() {
+        return settings.address();
+    }
+
+    /** The requests sent so far. */
+    public RequestCounts requests() {
+        return Objects.requireNonNull(requests.get());
+    }
+
+    // ---- writing
+
+    public Future<Void> put(String key, Buffer bytes) {
+        return upload(key, ObjectBody.of(bytes));
+    }
+
+    /** Writes an object, using a multipart upload if the body has several parts. */
+    public Future<Void> upload(String key, ObjectBody body) {
+        if (body.parts().size() == 1) {
+            StoreRequest request = StoreRequest.of(HttpMethod.PUT, key);
+            return send(checked(request, body.parts().get(0)), body).compose(response -> confirm(key, body, response));
+        }
+        StoreRequest begin = StoreRequest.of(HttpMethod.POST, key).asking("uploads", "");
+        if (settings.checksums() == Checksums.CRC32C) {
+            begin = begin.with("x-amz-checksum-algorithm", "CRC32C");
+        }
+        return ask(begin, ObjectBody.of(Buffer.buffer())).compose(begun -> {
+            String id = XmlFields.of(begun.body()).first("UploadId");
+            return sendParts(key, id, body)
+                    .compose(tags -> finish(key, id, body, tags))
+                    .recover(failed -> abort(key, id).transform(tried -> Future.failedFuture(failed)));
+        });
+    }
+
+    /** An empty response without an ETag does not show that the object was stored, so its last byte is read back. */
+    private Future<Void> confirm(String key, ObjectBody body, StoreResponse response) {
+        if (!response.header("etag").isBlank() || body.sizeBytes() == 0) {
+            return Future.succeededFuture();
+        }
+        return read(key, body.sizeBytes() - 1, 1)
+                .<Void>mapEmpty()
+                .recover(failed -> Future.failedFuture(
+                        StoreFailure.ofObject(failed)
+                                ? StoreErrors.unexpected(
+                                        address(),
+                                        StoreRequest.of(HttpMethod.PUT, key),
+                                        response,
+                                        "no ETag, and the object was not stored")
+                                : failed));
+    }
+
+    private Future<List<String>> sendParts(String key, String id, ObjectBody body) {
+        Future<List<String>> tags = Future.succeededFuture(new ArrayList<>());
+        long from = 0;
+        for (int index = 0; index < body.parts().size(); index++) {
+            Part part = body.parts().get(index);
+            ObjectBody piece = body.piece(part, from);
+            StoreRequest request = StoreRequest.of(HttpMethod.PUT, key)
+                    .asking("partNumber", Integer.toString(index + 1))
+                    .asking("uploadId", id);
+            tags = tags.compose(before -> send(checked(request, part), piece).map(answer -> {
+                before.add(answer.header("etag"));
+                return before;
+            }));
+            from += part.sizeBytes();
+        }
+        return tags;
+    }
+
+    private Future<StoreResponse> send(StoreRequest request, ObjectBody piece) {
+        return settings.pace().admit(piece.sizeBytes()).compose(now -> ask(request, piece));
+    }
+
+    private Future<Void> finish(String key, String id, ObjectBody body, List<String> tags) {
+        StringBuilder xml = new StringBuilder("<CompleteMultipartUpload>");
+        for (int index = 0; index < tags.size(); index++) {
+            xml.append("<Part><PartNumber>").append(index + 1).append("</PartNumber><ETag>");
+            xml.append(tags.get(index).replace("&", "&amp;").replace("<", "&lt;"))
+                    .append("</ETag>");
+            if (settings.checksums() == Checksums.CRC32C) {
+                xml.append("<ChecksumCRC32C>")
+                        .append(Checksums.base64(body.parts().get(index).crc()))
+                        .append("</ChecksumCRC32C>");
+            }
+            xml.append("</Part>");
+        }
+        xml.append("</CompleteMultipartUpload>");
+        StoreRequest request = StoreRequest.of(HttpMethod.POST, key).asking("uploadId", id);
+        return ask(request, ObjectBody.of(Buffer.buffer(xml.toString()))).mapEmpty();
+    }
+
+    private Future<Void> abort(String key, String id) {
+        StoreRequest request = StoreRequest.of(HttpMethod.DELETE, key).asking("uploadId", id);
+        return once(request, ObjectBody.of(Buffer.buffer()), ResponseBodySink.buffer(0, ERROR_BYTES))
+                .mapEmpty();
+    }
+
+    private StoreRequest checked(StoreRequest request, Part part) {
+        return settings.checksums() == Checksums.CRC32C
+                ? request.with("x-amz-checksum-crc32c", Checksums.base64(part.crc()))
+                : request;
+    }
+
+    // ---- reading
+
+    /** Reads a whole object of at most {@code maxBytes}. */
+    public Future<Buffer> read(String key, int maxBytes) {
+        StoreRequest request = StoreRequest.of(HttpMethod.GET, key);
+        return ask(request, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, maxBytes + ERROR_BYTES)
+                .map(StoreResponse::body);
+    }
+
+    /** Reads exactly {@code length} bytes of an object, starting at {@code position}. */
+    public Future<Buffer> read(String key, long position, int length) {
+        return ask(range(key, position, length), ObjectBody.of(Buffer.buffer()), length, length + ERROR_BYTES)
+                .compose(answer -> answer.body().length() == length
+                        ? Future.succeededFuture(answer.body())
+                        : Future.failedFuture(tooShort(key, answer)));
+    }
+
+    /**
+     * Like {@link #read(String, long, int)}, but reads into the start of an array. The caller must not use the array
+     * until the future completes.
+     */
+    public Future<Void> read(String key, long position, int length, byte[] into) {
+        return settings.pace().admit(length).compose(now -> readNow(key, position, length, into));
+    }
+
+    private Future<Void> readNow(String key, long position, int length, byte[] into) {
+        return again(
+                        () -> {
+                            ResponseBodySink responseBodySink = ResponseBodySink.into(into, length, ERROR_BYTES);
+                            return once(range(key, position, length), ObjectBody.of(Buffer.buffer()), responseBodySink)
+                                    .compose(answer -> responseBodySink.count() == length
+                                            ? Future.succeededFuture(answer)
+                                            : Future.failedFuture(tooShort(key, answer)));
+                        },
+                        1)
+                .mapEmpty();
+    }
+
+    private static StoreRequest range(String key, long position, int length) {
+        return StoreRequest.of(HttpMethod.GET, key).with("range", "bytes=" + position + "-" + (position + length - 1));
+    }
+
+    private StoreFailure tooShort(String key, StoreResponse answer) {
+        if (answer.status() != 206) {
+            return StoreErrors.unexpected(
+                    address(), StoreRequest.of(HttpMethod.GET, key), answer, "content that is not the requested range");
+        }
+        return answer.isFramed()
+                ? new StoreFailure(Kind.SPOILT, "Object " + key + " in " + address() + " is truncated.")
+                : StoreErrors.brokeOff(address());
+    }
+
+    /** Lists one page of the objects with a key prefix, starting at a continuation token. */
+    public Future<Page> list(String prefix, String from) {
+        StoreRequest request =
+                StoreRequest.of(HttpMethod.GET, "").asking("list-type", "2").asking("prefix", prefix);
+        StoreRequest next = from.isEmpty() ? request : request.asking("continuation-token", from);
+        return ask(next, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
+                .map(answer -> {
+                    XmlFields fields = XmlFields.of(answer.body());
+                    List<String> keys = fields.all("Key");
+                    List<Listed> objects = new ArrayList<>(keys.size());
+                    for (int index = 0; index < keys.size(); index++) {
+                        long sizeBytes = Long.parseLong(fields.all("Size").get(index));
+                        objects.add(new Listed(
+                                keys.get(index),
+                                sizeBytes,
+                                fields.all("LastModified").get(index)));
+                    }
+                    return new Page(objects, next(fields), answer.header("date"));
+                });
+    }
+
+    private static String next(XmlFields listing) {
+        return listing.first("IsTruncated").equals("false") ? "" : listing.first("NextContinuationToken");
+    }
+
+    /** Lists the distinct path segments between the prefix and the next slash. */
+    public Future<List<String>> folders(String prefix) {
+        return folders(prefix, "", new ArrayList<>());
+    }
+
+    private Future<List<String>> folders(String prefix, String from, List<String> folders) {
+        StoreRequest request = StoreRequest.of(HttpMethod.GET, "")
+                .asking("list-type", "2")
+                .asking("prefix", prefix)
+                .asking("delimiter", "/");
+        StoreRequest page = from.isEmpty() ? request : request.asking("continuation-token", from);
+        return ask(page, ObjectBody.of(Buffer.buffer()), ERROR_BYTES, LIST_BYTES)
+                .compose(answer -> {
+                    XmlFields fields = XmlFields.of(answer.body());
+                    fields.all("Prefix").stream()
+                            .filter(found -> found.length() > prefix.length() && found.endsWith("/"))
+                            .forEach(found -> folders.add(found.substring(prefix.length(), found.length() - 1)));
+                    return next(fields).isEmpty()
+                            ? Future.succeededFuture(folders)
+                            : folders(prefix, next(fields), folders);
+                });
+    }
+
+    // ---- deleting
+
+    /** Deletes an object. Succeeds if it does not exist. */
+    public Future<Void> delete(String key) {
+        return ask(StoreRequest.of(HttpMethod.DELETE, key), ObjectBody.of(Buffer.buffer()))
+                .<Void>mapEmpty()
+                .recover(failed ->
+                        StoreFailure.missing(failed) ? Future.succeededFuture() : Future.failedFuture(failed));
+    }
+
+    // ---- requests
+
+    private Future<StoreResponse> ask(StoreRequest request, ObjectBody body) {
+        return ask(request, body, 0, ERROR_BYTES);
+    }
+
+    private Future<StoreResponse> ask(StoreRequest request, ObjectBody body, int expectedBytes, int maxBytes) {
+        return again(() -> once(request, body, ResponseBodySink.buffer(expectedBytes, maxBytes)), 1);
+    }
+
+    private Future<StoreResponse> once(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
+        if (closed) {
+            return Future.failedFuture("the broker is shutting down");
+        }
+        requests.accumulateAndGet(RequestCounts.one(Operation.of(request)), RequestCounts::plus);
+        return client.send(request, body, responseBodySink)
+                .recover(failed -> Future.failedFuture(
+                        failed instanceof UncheckedIOException gone
+                                ? gone
+                                : StoreErrors.silent(address(), request, failed)))
+                .compose(answer -> accept(
+                        request,
+                        responseBodySink.isLent()
+                                ? new StoreResponse(
+                                        answer.status(), answer.headers(), responseBodySink.head(HEAD_BYTES))
+                                : answer));
+    }
+
+    private Future<StoreResponse> accept(StoreRequest request, StoreResponse response) {
+        if (!response.done() || ResponseCheck.isError(response)) {
+            return Future.failedFuture(
+                    StoreErrors.of(address(), settings.credentials().get(), request, response));
+        }
+        return ResponseCheck.defect(request, response)
+                .map(defect -> Future.<StoreResponse>failedFuture(
+                        StoreErrors.unexpected(address(), request, response, defect)))
+                .orElseGet(() -> Future.succeededFuture(response));
+    }
+
+    /** Retries are idempotent, because the content under a key never changes. */
+    private Future<StoreResponse> again(Supplier<Future<StoreResponse>> attempt, int number) {
+        long beganMs = clock.monotonicMs();
+        return attempt.get().recover(failed -> {
+            boolean hung = clock.monotonicMs() - beganMs
+                    >= SILENCE_MS; // Do not retry after a hang, which has already delayed other work.
+            if (closed || hung || number >= settings.attempts() || !StoreFailure.temporary(failed)) {
+                return Future.failedFuture(failed);
+            }
+            Promise<StoreResponse> later = Promise.promise();
+            vertx.setTimer(
+                    FIRST_PAUSE_MS << (number - 1),
+                    ignored -> again(attempt, number + 1).onComplete(later));
+            return later.future();
+        });
+    }
+
+    /** Aborts in-flight requests and disables retries. */
+    public Future<Void> close() {
+        closed = true;
+        return client.close();
+    }
+}

@@ -1,0 +1,115 @@
+package io.millrace.feature.tiering.s3;
+
+import io.millrace.common.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.PoolOptions;
+import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
+import io.vertx.core.net.TrustOptions;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+
+/** Sends single HTTP requests to the object store and reads the responses. Thread-safe because its HTTP client is. */
+final class StoreClient {
+    private static final int CONNECT_TIMEOUT_MS = 10_000;
+    /** The total timeout of a request once it has a connection, as a multiple of the idle timeout. */
+    private static final int MOST_SILENCES = 5;
+    /** The maximum number of requests waiting for a connection. */
+    private static final int MOST_WAITING = 10_000;
+
+    private static final int PIECE_BYTES = 1 << 20;
+
+    private final FileBodySender files;
+    private final StoreSettings settings;
+    private final Clock clock;
+    private final int silenceMs;
+    private final HttpClient client;
+
+    /** Creates a client that closes a connection after {@code silenceMs} of inactivity. */
+    StoreClient(Vertx vertx, StoreSettings settings, Clock clock, int silenceMs) {
+        this.files = new FileBodySender(vertx, settings.connections());
+        this.settings = settings;
+        this.clock = clock;
+        this.silenceMs = silenceMs;
+        HttpClientOptions options = new HttpClientOptions()
+                .setConnectTimeout(CONNECT_TIMEOUT_MS)
+                .setKeepAliveTimeout(20)
+                .setIdleTimeout(silenceMs) // The per-request idle timeout ends at the response headers.
+                .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+                .setMaxChunkSize(PIECE_BYTES) // Otherwise every 8 KB passes through the whole pipeline.
+                .setDecompressionSupported(false);
+        if (settings.address().tls() && OpenSSLEngineOptions.isAvailable()) {
+            options.setSslEngineOptions(new OpenSSLEngineOptions()); // The JDK engine needs a full core for 20 MB/s.
+        }
+        settings.trust().map(TrustOptions::wrap).ifPresent(options::setTrustOptions);
+        this.client = vertx.createHttpClient(
+                options,
+                new PoolOptions().setHttp1MaxSize(settings.connections()).setMaxWaitQueueSize(MOST_WAITING));
+    }
+
+    /** Sends a request. The future succeeds for any HTTP status. */
+    Future<StoreResponse> send(StoreRequest request, ObjectBody body, ResponseBodySink responseBodySink) {
+        StoreAddress address = settings.address();
+        SortedMap<String, String> headers =
+                Signature.sign(request, address, settings.credentials().get(), Instant.ofEpochMilli(clock.nowMs()));
+        headers.remove("host"); // The HTTP client sets the same value.
+        String query = Signature.query(request.query());
+        RequestOptions options = new RequestOptions()
+                .setMethod(request.method())
+                .setHost(address.host())
+                .setPort(address.port())
+                .setSsl(address.tls())
+                .setURI(address.path(request.key()) + (query.isEmpty() ? "" : "?" + query))
+                .setConnectTimeout(CONNECT_TIMEOUT_MS)
+                .setIdleTimeout(silenceMs)
+                .setFollowRedirects(false);
+        headers.forEach(options::putHeader);
+        options.putHeader("content-length", Long.toString(body.sizeBytes()));
+        return client.request(options)
+                .compose(open -> answer(open, body, responseBodySink))
+                .onComplete(done -> responseBodySink.end());
+    }
+
+    /** The response may arrive before the body is fully sent, because the server can reject a request early. */
+    private Future<StoreResponse> answer(HttpClientRequest open, ObjectBody body, ResponseBodySink responseBodySink) {
+        open.exceptionHandler(told -> {}); // The response reports the failure too.
+        open.connection().exceptionHandler(told -> {}); // Likewise.
+        ResponseBodyInterceptor.divert(open, responseBodySink);
+        Future<Void> sent = files.send(body, open).onFailure(failed -> open.reset(0, failed));
+        return open.response()
+                .compose(response -> read(response, responseBodySink))
+                .timeout((long) MOST_SILENCES * silenceMs, TimeUnit.MILLISECONDS)
+                .recover(failed ->
+                        Future.failedFuture(sent.cause() instanceof UncheckedIOException ofFile ? ofFile : failed))
+                .onSuccess(answer -> {
+                    if (!answer.done() && !sent.isComplete()) {
+                        open.connection().close(); // Drop the unsent body. A reset would leave the connection open.
+                    }
+                })
+                .onFailure(failed -> open.reset(0, failed)); // Otherwise a slow response would hold its connection.
+    }
+
+    private static Future<StoreResponse> read(HttpClientResponse response, ResponseBodySink responseBodySink) {
+        Promise<StoreResponse> whole = Promise.promise();
+        response.exceptionHandler(whole::tryFail)
+                .handler(refused -> {
+                    whole.tryFail("the response exceeds " + responseBodySink.maxBytes() + " bytes");
+                    response.request().reset();
+                })
+                .endHandler(end -> whole.tryComplete(
+                        new StoreResponse(response.statusCode(), response.headers(), responseBodySink.rest())));
+        return whole.future();
+    }
+
+    Future<Void> close() {
+        return client.close();
+    }
+}

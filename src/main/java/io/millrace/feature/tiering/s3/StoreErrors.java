@@ -1,0 +1,239 @@
+package io.millrace.feature.tiering.s3;
+
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.SocketErrorMessages;
+import io.millrace.feature.tiering.s3.StoreFailure.Kind;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClosedException;
+import io.vertx.core.http.HttpMethod;
+import java.util.Locale;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLException;
+
+/** Translates S3 errors into {@link StoreFailure}s whose messages state the cause and the remedy. Stateless. */
+final class StoreErrors {
+    private StoreErrors() {}
+
+    static StoreFailure of(StoreAddress address, Credentials credentials, StoreRequest request, StoreResponse answer) {
+        XmlFields fields = XmlFields.of(answer.body());
+        String code = fields.first("Code");
+        String object = "Object " + request.key() + " in " + address;
+        if (credentials.areMissing() && isAboutAuthentication(answer, code)) {
+            String said = answer.status() + (code.isEmpty() ? "" : " " + EmbeddedMessage.inside(code));
+            return inDoubt(
+                    refused(
+                            address,
+                            "no credentials were found, and anonymous requests are not allowed to " + deed(request)
+                                    + " objects (" + said
+                                    + "). Set remote.store.access.key and remote.store.secret.key, or"
+                                    + " remote.store.credentials.file, or both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY."
+                                    + " Instance roles and web identity tokens are not supported."),
+                    request,
+                    object,
+                    said);
+        }
+        if (answer.status() == 507) {
+            return inDoubt(
+                    refused(address, "the object store is full (" + code + "). Free up space or add capacity."),
+                    request,
+                    object,
+                    "507 Insufficient Storage");
+        }
+        if (answer.status() == 429
+                || answer.status() >= 500
+                || code.equals("RequestTimeout")
+                || code.equals("SlowDown")) {
+            String said = answer.status() + (code.isEmpty() ? "" : " " + code);
+            return inDoubt(
+                    new StoreFailure(
+                            Kind.TEMPORARY,
+                            "Remote storage (" + address + ") is overloaded or unavailable: the response was " + said
+                                    + "."),
+                    request,
+                    object,
+                    said);
+        }
+        return switch (code) {
+            case "NoSuchBucket" -> refused(address, "it does not exist. Create it, or correct remote.store.bucket.");
+            case "InvalidAccessKeyId" ->
+                refused(
+                        address,
+                        "the access key is not recognized. Correct remote.store.access.key or, if it is not set,"
+                                + " remote.store.credentials.file or AWS_ACCESS_KEY_ID.");
+            case "SignatureDoesNotMatch" ->
+                refused(
+                        address,
+                        "the secret key does not match the access key, or the region is wrong. Correct"
+                                + " remote.store.secret.key or remote.store.region.");
+            case "RequestTimeTooSkewed" ->
+                refused(
+                        address,
+                        "the clock skew between this broker and the object store is too large. The object store's"
+                                + " time is " + answer.header("date") + ". Synchronize the broker's clock.");
+            case "AuthorizationHeaderMalformed" ->
+                refused(
+                        address,
+                        isAboutRegion(address, fields, answer)
+                                ? elsewhere(fields, answer)
+                                : "the credentials are malformed ("
+                                        + EmbeddedMessage.inside(words(code, fields.first("Message")))
+                                        + "). Check the access key for stray characters.");
+            case "PermanentRedirect", "TemporaryRedirect", "IllegalLocationConstraintException" ->
+                refused(address, elsewhere(fields, answer));
+            case "NoSuchUpload" ->
+                new StoreFailure(
+                        Kind.TEMPORARY, "The object store no longer has a multipart upload that was in progress.");
+            case "BadDigest", "XAmzContentChecksumMismatch", "InvalidDigest" ->
+                new StoreFailure(
+                        Kind.TEMPORARY, "An upload to remote storage (" + address + ") was corrupted in transit.");
+            case "InvalidRange" -> new StoreFailure(Kind.SPOILT, object + " is truncated.");
+            case "InvalidObjectState" ->
+                new StoreFailure(
+                        Kind.SPOILT,
+                        object
+                                + " is in an archive storage class and cannot be read. Restore the object, and remove any"
+                                + " lifecycle rule that archives objects in this bucket.");
+            default -> other(address, request, answer, fields, code);
+        };
+    }
+
+    private static boolean isAboutAuthentication(StoreResponse answer, String code) {
+        return (answer.status() == 400 && code.matches("InvalidArgument|InvalidRequest|MissingFields|"))
+                || answer.status() == 401
+                || answer.status() == 403
+                || code.matches("AccessDenied|InvalidAccessKeyId|SignatureDoesNotMatch|Authorization.*");
+    }
+
+    /** Stores use one code for a wrong region and for every other defect of the Authorization header. */
+    private static boolean isAboutRegion(StoreAddress address, XmlFields fields, StoreResponse answer) {
+        String region = region(fields, answer);
+        return region.isEmpty()
+                ? fields.first("Message").toLowerCase(Locale.ROOT).matches("(?s).*(region '|region is|scope).*|")
+                : !region.equals(address.region());
+    }
+
+    private static String region(XmlFields fields, StoreResponse answer) {
+        return fields.first("Region").isEmpty() ? answer.header("x-amz-bucket-region") : fields.first("Region");
+    }
+
+    private static String elsewhere(XmlFields fields, StoreResponse answer) {
+        String region = region(fields, answer);
+        return region.isEmpty()
+                ? "the bucket is in another region. Correct remote.store.region or remote.store.endpoint."
+                : "the bucket is in another region. Set remote.store.region=" + EmbeddedMessage.inside(region) + ".";
+    }
+
+    private static StoreFailure other(
+            StoreAddress address, StoreRequest request, StoreResponse answer, XmlFields fields, String code) {
+        String object = "Object " + request.key() + " in " + address;
+        if (answer.done()) {
+            return unexpected(
+                    address,
+                    request,
+                    answer,
+                    "an error (" + EmbeddedMessage.inside(words(code, fields.first("Message"))) + ")");
+        }
+        if (answer.status() == 404) {
+            return request.key().isEmpty()
+                    ? refused(address, "it does not exist. Create it, or correct remote.store.bucket.")
+                    : new StoreFailure(Kind.MISSING, "Object " + request.key() + " does not exist in " + address + ".");
+        }
+        if (answer.status() == 416) {
+            return new StoreFailure(Kind.SPOILT, object + " is truncated.");
+        }
+        String said =
+                EmbeddedMessage.inside(code.isEmpty() ? text(answer.body()) : words(code, fields.first("Message")));
+        boolean forbidden = answer.status() == 403 || answer.status() == 401;
+        StoreFailure failure = forbidden
+                ? refused(
+                        address,
+                        "the access key is not allowed to " + deed(request) + " objects (" + said
+                                + "). Check the credentials and their permissions.")
+                : refused(address, "the request failed with status " + answer.status() + " (" + said + ").");
+        return inDoubt(failure, request, object, answer.status() + " (" + said + ")");
+    }
+
+    /** For a response with a 2xx status and without the expected content. The request is retried. */
+    static StoreFailure unexpected(StoreAddress address, StoreRequest request, StoreResponse answer, String content) {
+        String said = answer.status() + " with " + content;
+        return inDoubt(
+                new StoreFailure(
+                        Kind.TEMPORARY,
+                        "A request to " + deed(request) + " objects in " + address + " failed: the response has status "
+                                + said
+                                + ". If this persists, check remote.store.endpoint and any proxy in front of the object store."),
+                request,
+                "Object " + request.key() + " in " + address,
+                said);
+    }
+
+    /** An error for a request with an object key may be specific to that object. */
+    private static StoreFailure inDoubt(StoreFailure failure, StoreRequest request, String object, String said) {
+        return request.key().isEmpty()
+                ? failure
+                : failure.unlessAlone(object + ": the " + deed(request) + " request returned " + said
+                        + ", although requests for other objects succeed.");
+    }
+
+    private static String deed(StoreRequest request) {
+        HttpMethod method = request.method();
+        if (method.equals(HttpMethod.GET)) {
+            return request.key().isEmpty() ? "list" : "read";
+        }
+        return method.equals(HttpMethod.DELETE) ? "delete" : "write";
+    }
+
+    private static String words(String code, String message) {
+        return message.isEmpty() ? code : code + ": " + message;
+    }
+
+    private static String text(Buffer body) {
+        return body.getString(0, Math.min(200, body.length()));
+    }
+
+    private static StoreFailure refused(StoreAddress address, String why) {
+        return new StoreFailure(Kind.REFUSED, "Cannot use " + address + ": " + why);
+    }
+
+    static StoreFailure brokeOff(StoreAddress address) {
+        return new StoreFailure(
+                Kind.TEMPORARY,
+                "Remote storage (" + address
+                        + ") sent an incomplete response: the connection was closed or timed out.");
+    }
+
+    /**
+     * For a request that received no response. An object store may hang on only some objects, as Ceph does while their
+     * disks are down.
+     */
+    static StoreFailure silent(StoreAddress address, StoreRequest request, Throwable cause) {
+        StoreFailure failure = silent(address, cause);
+        // Exclude deletions, which would move on to the next object and time out on each one.
+        boolean mayBeAlone = !request.key().isEmpty() && !request.method().equals(HttpMethod.DELETE);
+        return mayBeAlone && !(cause instanceof StoreFailure)
+                ? failure.unlessAlone("Object " + request.key() + " in " + address + ": the " + deed(request)
+                        + " request received no complete response, although requests for other objects succeed.")
+                : failure;
+    }
+
+    private static StoreFailure silent(StoreAddress address, Throwable cause) {
+        if (cause instanceof HttpClosedException || cause instanceof TimeoutException) {
+            return brokeOff(address);
+        }
+        return cause instanceof StoreFailure said
+                ? said
+                : new StoreFailure(
+                        Kind.TEMPORARY,
+                        "Remote storage (" + address + ") is not responding: " + SocketErrorMessages.of(cause) + "."
+                                + (cause instanceof SSLException
+                                        ? " Check that remote.store.endpoint supports HTTPS, and that its certificate matches the host"
+                                                + " name and is signed by a CA in the JVM truststore or in remote.store.truststore.location."
+                                                + (!address.pathStyle()
+                                                                && address.bucket()
+                                                                        .contains(".")
+                                                        ? " A wildcard certificate does not cover a bucket name with dots. Set"
+                                                                + " remote.store.path.style=true."
+                                                        : "")
+                                        : ""));
+    }
+}

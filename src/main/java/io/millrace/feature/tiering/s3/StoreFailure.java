@@ -1,0 +1,87 @@
+package io.millrace.feature.tiering.s3;
+
+import java.util.Optional;
+
+/** A failed request to remote storage, with a user-facing message. Immutable. */
+public final class StoreFailure extends RuntimeException {
+    /** Classifies the failure for the caller. */
+    public enum Kind {
+        /** The object does not exist. */
+        MISSING,
+        /** The object exists, but is corrupt or in a storage class that cannot be read. */
+        SPOILT,
+        /**
+         * The request was rejected and a retry will not help: invalid credentials, missing permissions, or no such
+         * bucket.
+         */
+        REFUSED,
+        /** A transient failure. The request may or may not have taken effect, and a retry may succeed. */
+        TEMPORARY
+    }
+
+    private final Kind kind;
+    private final String sentence;
+    private final boolean ofObject;
+
+    /** The message to use if requests for other objects succeed; empty if the scope of the failure is already known. */
+    private final String alone;
+
+    StoreFailure(Kind kind, String sentence) {
+        this(kind, sentence, kind == Kind.MISSING || kind == Kind.SPOILT, "");
+    }
+
+    private StoreFailure(Kind kind, String sentence, boolean ofObject, String alone) {
+        super(sentence, null, false, false);
+        this.kind = kind;
+        this.sentence = sentence;
+        this.ofObject = ofObject;
+        this.alone = alone;
+    }
+
+    /** Creates the failure for an object that was downloaded but is corrupt. */
+    public static StoreFailure spoilt(String sentence) {
+        return new StoreFailure(Kind.SPOILT, sentence);
+    }
+
+    /** Creates the failure for an object store that responds but lacks required behavior. */
+    public static StoreFailure unfit(String sentence) {
+        return new StoreFailure(Kind.REFUSED, sentence);
+    }
+
+    /**
+     * Returns this failure marked as possibly specific to one object, with the message to use if other objects turn out
+     * to be accessible.
+     */
+    StoreFailure unlessAlone(String sentenceOfObject) {
+        return new StoreFailure(kind, sentence, false, sentenceOfObject);
+    }
+
+    /** Returns the message, which states the cause and the remedy. */
+    public String sentence() {
+        return sentence;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    /** Returns the failure to report if requests for other objects succeed, or empty if that makes no difference. */
+    public Optional<StoreFailure> alone() {
+        return alone.isEmpty() ? Optional.empty() : Optional.of(new StoreFailure(kind, alone, true, ""));
+    }
+
+    /** Returns whether the failure means that the object does not exist. */
+    public static boolean missing(Throwable failure) {
+        return failure instanceof StoreFailure said && said.kind == Kind.MISSING;
+    }
+
+    /** Returns whether the failure is retriable. */
+    public static boolean temporary(Throwable failure) {
+        return failure instanceof StoreFailure said && said.kind == Kind.TEMPORARY;
+    }
+
+    /** Returns whether the failure is specific to one object and says nothing about the health of remote storage. */
+    public static boolean ofObject(Throwable failure) {
+        return failure instanceof StoreFailure said && said.ofObject;
+    }
+}

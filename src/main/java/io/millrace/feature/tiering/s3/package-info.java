@@ -1,0 +1,8 @@
+/**
+ * A Vert.x client for S3-compatible object stores, with request signing, multipart uploads and retries. It connects
+ * only to the configured endpoint. May use common.
+ */
+@NullMarked
+package io.millrace.feature.tiering.s3;
+
+import org.jspecify.annotations.NullMarked;

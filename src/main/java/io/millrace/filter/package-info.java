@@ -1,8 +1,0 @@
-/**
- * Record filters: substring search and the interface for expression filters. Also detects the format of keys and
- * values, so that filters and displayed output agree. Pure: confined to its caller. May depend on record and common.
- */
-@NullMarked
-package io.millrace.filter;
-
-import org.jspecify.annotations.NullMarked;

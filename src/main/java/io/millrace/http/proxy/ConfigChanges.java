@@ -1,0 +1,24 @@
+package io.millrace.http.proxy;
+
+import io.millrace.metadata.controller.ConfigOperation;
+import io.millrace.common.config.Quantity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Parses config changes from JSON: a value sets a key and null deletes it. Durations and sizes may have units.
+ * Stateless.
+ */
+public final class ConfigChanges {
+    private ConfigChanges() {}
+
+    public static List<ConfigOperation> of(Map<String, Optional<String>> settings) {
+        return settings.entrySet().stream()
+                .map(setting -> new ConfigOperation(
+                        setting.getValue().isPresent() ? ConfigOperation.Kind.SET : ConfigOperation.Kind.DELETE,
+                        setting.getKey(),
+                        setting.getValue().map(value -> Quantity.plain(setting.getKey(), value))))
+                .toList();
+    }
+}

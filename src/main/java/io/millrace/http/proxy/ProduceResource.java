@@ -1,0 +1,128 @@
+package io.millrace.http.proxy;
+
+import static io.millrace.http.BodySchema.anything;
+import static io.millrace.http.BodySchema.listOf;
+import static io.millrace.http.BodySchema.number;
+import static io.millrace.http.BodySchema.object;
+import static io.millrace.http.BodySchema.text;
+import static io.millrace.http.RequiredPermissions.onTopic;
+import static io.millrace.security.access.Operation.WRITE;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Outcome;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.BodySchema;
+import io.millrace.http.ErrorFormat;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteTable;
+import io.millrace.http.StrimziValidation;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.decoding.EncodedRecords;
+import io.millrace.http.decoding.RecordEncoder;
+import io.millrace.http.decoding.SchemaFields;
+import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.IncomingRecord;
+import io.millrace.http.records.RecordParser;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.http.records.RecordProducer.Placed;
+import io.millrace.metadata.service.TopicAutoCreation;
+import io.vertx.core.Future;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Produces records to a topic or one of its partitions. Thread-safe because it has no mutable state. */
+public final class ProduceResource {
+    private static final Logger log = LoggerFactory.getLogger(ProduceResource.class);
+
+    private final TopicAutoCreation topics;
+    private final RecordProducer producer;
+    private final RecordEncoder encoding;
+
+    public ProduceResource(TopicAutoCreation topics, RecordProducer producer, RecordEncoder encoding) {
+        this.encoding = encoding;
+        this.topics = topics;
+        this.producer = producer;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        BodySchema header = object().needs("key", text()).with("value", text());
+        BodySchema record = object().with("key", anything())
+                .with("value", anything())
+                .with("headers", listOf(header))
+                .with("timestamp", number())
+                .with("partition", number());
+        BodySchema body = object().needs("records", listOf(record))
+                .with("key_schema_id", number())
+                .with("key_schema", text())
+                .with("value_schema_id", number())
+                .with("value_schema", text())
+                .as(Arrays.stream(EmbeddedFormat.values())
+                        .map(EmbeddedFormat::mediaType)
+                        .toArray(String[]::new));
+        routes.post("/topics/{topic}", onTopic(WRITE), request -> produce(request, Optional.empty()), "async")
+                .takes(body)
+                .as("send")
+                .post("/topics/{topic}/partitions/{partition}", onTopic(WRITE), this::produceToPartition, "async")
+                .takes(body)
+                .as("sendToPartition");
+    }
+
+    private Future<ApiReply> produceToPartition(ApiRequest request) {
+        return produce(request, Optional.of(request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND)));
+    }
+
+    private Future<ApiReply> produce(ApiRequest request, Optional<Integer> partition) {
+        EmbeddedFormat format = EmbeddedFormat.ofBody(request.mediaType());
+        boolean async = request.querySwitch("async");
+        boolean valuesNeeded = request.dialect() == ErrorFormat.STRIMZI;
+        List<IncomingRecord> read = RecordParser.records(request.body().getBytes(), format, valuesNeeded);
+        List<IncomingRecord> records = partition.isEmpty()
+                ? read
+                : read.stream().map(record -> on(record, partition)).toList();
+        SchemaFields schemas =
+                format.hasSchema() ? SchemaFields.read(request.body().getBytes()) : SchemaFields.NONE;
+        String name = request.pathParameter("topic");
+        return topics.find(name, () -> request.rights().requireCreation(name))
+                .map(Problems::valueOf)
+                .compose(topic -> encoding.with(all -> SubjectAccess.seen(all, request.rights()))
+                        .encode(topic.name(), format, schemas, records)
+                        .compose(encoded -> produce(topic, encoded, request.dialect(), async)));
+    }
+
+    private Future<ApiReply> produce(
+            TopicRegistration topic, EncodedRecords records, ErrorFormat errorFormat, boolean async) {
+        Future<List<Outcome<Placed>>> produced = producer.produce(topic, records.records());
+        if (async) {
+            produced.onSuccess(outcomes -> logRefusals(topic, outcomes));
+            return Future.succeededFuture(ApiReply.noContent());
+        }
+        return produced.map(outcomes -> ProduceReply.of(topic, records, outcomes, errorFormat));
+    }
+
+    private static IncomingRecord on(IncomingRecord record, Optional<Integer> partition) {
+        if (record.partition().isPresent()) {
+            throw new RequestRejectedException(
+                    ProblemCode.UNKNOWN_FIELD,
+                    "The partition is specified both in the path and in a record. Remove one of them.",
+                    StrimziValidation.unknownProperty("partition"));
+        }
+        return new IncomingRecord(partition, record.timestampMs(), record.key(), record.value(), record.headers());
+    }
+
+    /** No client waits for these outcomes, so errors can only be logged. */
+    private static void logRefusals(TopicRegistration topic, List<Outcome<Placed>> outcomes) {
+        outcomes.stream()
+                .filter(Outcome.Refused.class::isInstance)
+                .findFirst()
+                .ifPresent(refused -> log.warn(
+                        "{}: records produced with async=true were rejected: {}",
+                        topic.name(),
+                        ((Outcome.Refused<Placed>) refused).refusal().message()));
+    }
+}

@@ -1,0 +1,63 @@
+package io.millrace.http.proxy;
+
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.MediaTypes;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.partition.service.FetchIsolation;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+
+/** Parses the options of a read request: record format and isolation level. Stateless. */
+public final class ReadOptionsParser {
+    private static final Set<String> ANY = Set.of("*/*", "application/*", ApiReply.JSON, MediaTypes.KAFKA_V2);
+
+    private ReadOptionsParser() {}
+
+    /** Returns the format that the client accepts, or JSON if it accepts any. */
+    static EmbeddedFormat format(ApiRequest request) {
+        String header = request.header("accept");
+        if (header.isEmpty()) {
+            return EmbeddedFormat.JSON;
+        }
+        for (String range : header.split(",", -1)) {
+            String accepted = MediaTypes.essence(range);
+            if (ANY.contains(accepted)) {
+                return EmbeddedFormat.JSON;
+            }
+            for (EmbeddedFormat format : EmbeddedFormat.values()) {
+                if (format.mediaType().equals(accepted)) {
+                    return format;
+                }
+            }
+        }
+        throw new RequestRejectedException(
+                ProblemCode.NOT_ACCEPTABLE,
+                "Records cannot be returned as '" + header + "'. Use " + EmbeddedFormat.mediaTypes() + ".");
+    }
+
+    /** Returns whether the client accepts records in this format. */
+    public static boolean allows(ApiRequest request, EmbeddedFormat format) {
+        String header = request.header("accept");
+        return header.isEmpty()
+                || Arrays.stream(header.split(",", -1))
+                        .map(MediaTypes::essence)
+                        .anyMatch(accepted -> ANY.contains(accepted) || accepted.equals(format.mediaType()));
+    }
+
+    /** Parses a Kafka isolation level name. The default is read_uncommitted. */
+    public static FetchIsolation isolation(Optional<String> name) {
+        return switch (name.orElse("read_uncommitted")) {
+            case "read_uncommitted" -> FetchIsolation.HIGH_WATERMARK;
+            case "read_committed" -> FetchIsolation.LAST_STABLE_OFFSET;
+            default ->
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER,
+                        "Unknown isolation level '" + name.orElse("")
+                                + "'. Valid values: read_uncommitted, read_committed.");
+        };
+    }
+}

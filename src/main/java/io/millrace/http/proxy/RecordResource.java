@@ -1,0 +1,127 @@
+package io.millrace.http.proxy;
+
+import static io.millrace.http.RequiredPermissions.onTopic;
+import static io.millrace.security.access.Operation.READ;
+
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.Problems;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.http.RouteTable;
+import io.millrace.http.access.SubjectAccess;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.decoding.RecordFormatConverter;
+import io.millrace.http.decoding.SchemaNotLoadedException;
+import io.millrace.http.records.EmbeddedFormat;
+import io.millrace.http.records.FetchedRecordExtractor;
+import io.millrace.http.records.RecordArray;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchIsolation;
+import io.millrace.partition.service.OffsetService.OffsetQuery;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.vertx.core.Future;
+import java.util.List;
+
+/**
+ * Reads records from one partition, starting at an offset or a timestamp, without a consumer. Thread-safe because it
+ * has no mutable state.
+ */
+public final class RecordResource {
+    private static final int DEFAULT_MAX_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_TIMEOUT_MS = 60_000;
+
+    private final TopicViews views;
+    private final RoutedReads reads;
+    private final RoutedOffsets offsets;
+    private final SchemaLookup schemas;
+    private final HttpMemory memory;
+
+    public RecordResource(
+            TopicViews views, RoutedReads reads, RoutedOffsets offsets, SchemaLookup schemas, HttpMemory memory) {
+        this.schemas = schemas;
+        this.memory = memory;
+        this.views = views;
+        this.reads = reads;
+        this.offsets = offsets;
+    }
+
+    public void addTo(RouteTable.Builder routes) {
+        routes.get(
+                "/topics/{topic}/partitions/{partition}/records",
+                onTopic(READ),
+                this::read,
+                "offset",
+                "timestamp",
+                "max_bytes",
+                "timeout",
+                "isolation_level");
+    }
+
+    private Future<ApiReply> read(ApiRequest request) {
+        TopicRegistration topic = views.topic(request);
+        PartitionRegistration partition = views.partition(request);
+        EmbeddedFormat format = ReadOptionsParser.format(request);
+        int maxBytes = (int) request.queryNumber("max_bytes", DEFAULT_MAX_BYTES, 1, MAX_BYTES);
+        int timeoutMs = (int) request.queryNumber("timeout", 0, 0, MAX_TIMEOUT_MS);
+        FetchIsolation isolation = ReadOptionsParser.isolation(request.queryParameter("isolation_level"));
+        PartitionRef place = new PartitionRef(topic.id(), topic.name(), partition.partition(), -1);
+        return startOffset(request, place, isolation).compose(offset -> {
+            FetchCommand command = new FetchCommand(
+                    isolation,
+                    1,
+                    maxBytes,
+                    timeoutMs,
+                    List.of(new PartitionRead(
+                            topic.id(), topic.name(), partition.partition(), offset, maxBytes, -1, -1)));
+            RecordFormatConverter reading =
+                    new RecordFormatConverter(SubjectAccess.seen(schemas, request.rights()), format);
+            return reading.withSchemas(() -> reads.read(command, memory, outcomes -> {
+                FetchedRecordExtractor unpacking = new FetchedRecordExtractor(
+                        place.topic(), place.partition(), offset, Problems.valueOf(outcomes.get(0)));
+                return reply(unpacking, reading, format, maxBytes);
+            }));
+        });
+    }
+
+    private Future<Long> startOffset(ApiRequest request, PartitionRef place, FetchIsolation isolation) {
+        if (request.query().containsKey("offset")) {
+            if (request.query().containsKey("timestamp")) {
+                throw new RequestRejectedException(
+                        ProblemCode.BAD_PARAMETER, "Specify either offset or timestamp, not both.");
+            }
+            return Future.succeededFuture(request.queryNumber("offset", 0, 0, Long.MAX_VALUE));
+        }
+        if (!request.query().containsKey("timestamp")) {
+            return offsets.find(place, new OffsetQuery.Earliest()).map(Problems::valueOf);
+        }
+        long timestampMs = request.queryNumber("timestamp", 0, 0, Long.MAX_VALUE);
+        return offsets.find(place, new OffsetQuery.AtTimestamp(timestampMs, isolation))
+                .compose(found -> Problems.valueOf(found) >= 0
+                        ? Future.succeededFuture(found)
+                        : offsets.find(place, new OffsetQuery.Latest(isolation)))
+                .map(Problems::valueOf);
+    }
+
+    private static ApiReply reply(
+            FetchedRecordExtractor unpacking, RecordFormatConverter reading, EmbeddedFormat format, int maxBytes) {
+        RecordArray records = new RecordArray(format, maxBytes);
+        try {
+            unpacking.forEach(record -> records.add(reading.read(record)));
+        } catch (
+                SchemaNotLoadedException
+                        needed) { // Return the records read so far. The next request starts at this record.
+            if (records.count() == 0) {
+                throw needed;
+            }
+        }
+        return ApiReply.of(200, format.mediaType(), records.end());
+    }
+}

@@ -1,0 +1,75 @@
+package io.millrace.http.proxy;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.CallerPermissions;
+import io.millrace.http.ProblemCode;
+import io.millrace.http.RequestRejectedException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/** Resolves the topics and partitions in requests, and renders them as JSON. Its only state is the cluster view. */
+public final class TopicViews {
+    private final ClusterView cluster;
+
+    public TopicViews(ClusterView cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Returns the metadata visible to the caller. */
+    public ClusterImage image(ApiRequest request) {
+        return cluster.image().seenBy(request.rights().access());
+    }
+
+    /** The topic in the path. */
+    public TopicRegistration topic(ApiRequest request) {
+        return topic(request.pathParameter("topic"), request.rights());
+    }
+
+    /** Returns the named topic, which must exist and be visible to the caller. */
+    public TopicRegistration topic(String name, CallerPermissions callerPermissions) {
+        return cluster.image()
+                .seenBy(callerPermissions.access())
+                .topic(name)
+                .orElseThrow(() -> new RequestRejectedException(
+                        ProblemCode.TOPIC_NOT_FOUND,
+                        "Topic '" + name + "' does not exist. Use GET /topics to list topics."));
+    }
+
+    /** The partition in the path. */
+    public PartitionRegistration partition(ApiRequest request) {
+        TopicRegistration topic = topic(request);
+        int number = request.pathNumber("partition", ProblemCode.PARTITION_NOT_FOUND);
+        if (number < 0 || number >= topic.partitions().size()) {
+            throw new RequestRejectedException(
+                    ProblemCode.PARTITION_NOT_FOUND,
+                    "Partition " + number + " of topic '" + topic.name() + "' does not exist. The partition count is "
+                            + topic.partitions().size() + ".",
+                    "Specified partition does not exist.");
+        }
+        return topic.partitions().get(number);
+    }
+
+    static JsonArray toJson(TopicRegistration topic) {
+        JsonArray partitions = new JsonArray();
+        topic.partitions().forEach(partition -> partitions.add(toJson(partition)));
+        return partitions;
+    }
+
+    static JsonObject toJson(PartitionRegistration partition) {
+        JsonArray replicas = new JsonArray();
+        for (int node : partition.replicas()) {
+            replicas.add(new JsonObject()
+                    .put("broker", node)
+                    .put("leader", node == partition.leader())
+                    .put("in_sync", partition.isr().contains(node)));
+        }
+        return new JsonObject()
+                .put("partition", partition.partition())
+                .put("leader", partition.leader())
+                .put("replicas", replicas);
+    }
+}

@@ -1,9 +1,0 @@
-package io.millrace.http.search.output;
-
-import io.millrace.filter.CandidateRecord;
-import io.millrace.record.RecordBatch;
-
-/** Serializes matching records. Called on the search's workers, one at a time. */
-public interface MatchWriter {
-    byte[] write(RecordBatch batch, CandidateRecord record);
-}

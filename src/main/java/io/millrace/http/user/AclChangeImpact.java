@@ -1,0 +1,116 @@
+package io.millrace.http.user;
+
+import io.millrace.http.user.AclImpactChecks.Question;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.access.Caller;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourcePattern;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The permissions that an ACL change revokes, and from whom. Computed by evaluating the ACLs before and after the
+ * change. Immutable.
+ *
+ * @param whole false if there were too many principals and patterns to evaluate them all
+ * @param callerKeeps false if the caller loses the permission to change ACLs
+ * @param someoneKeeps false if the last principal who could change ACLs loses that permission
+ */
+record AclChangeImpact(List<Loss> losses, boolean whole, boolean callerKeeps, boolean someoneKeeps) {
+    private static final int MAX_SHOWN = 100;
+
+    private static final Comparator<Loss> BY_WHOM = Comparator.comparing(Loss::principal)
+            .thenComparing(loss -> loss.pattern().kind())
+            .thenComparing(loss -> loss.pattern().name());
+
+    /** A principal that matches no user. */
+    private static final Caller STRANGER = new Caller("User:", "");
+
+    AclChangeImpact {
+        losses = List.copyOf(losses);
+    }
+
+    /** The operations that a principal loses on a resource pattern. */
+    record Loss(String principal, ResourcePattern pattern, List<Operation> operations) {
+        JsonObject json() {
+            JsonArray names = new JsonArray();
+            operations.forEach(operation -> names.add(operation.name()));
+            return AclJson.json(pattern).put("principal", principal).put("operations", names);
+        }
+    }
+
+    /**
+     * Compares the permissions before and after a change.
+     *
+     * @param changed the added and removed ACLs
+     * @param people the principals that may be affected
+     */
+    static AclChangeImpact of(
+            AclAuthorizer control,
+            AclSet before,
+            AclSet after,
+            Collection<AclEntry> changed,
+            Set<String> people,
+            Caller caller) {
+        AclAuthorizer then = control.supposing(before);
+        AclAuthorizer later = control.supposing(after);
+        Set<Question> questions = new AclImpactChecks(before, after, people, caller)
+                .about(changed, pattern -> isOpen(then, pattern) && !isOpen(later, pattern));
+        List<Loss> losses = questions.stream()
+                .limit(AclImpactChecks.MAX)
+                .flatMap(question -> loss(question, then, later).stream())
+                .sorted(BY_WHOM)
+                .toList();
+        return new AclChangeImpact(
+                losses,
+                questions.size() <= AclImpactChecks.MAX,
+                mayRule(later, caller) || !mayRule(then, caller),
+                anybodyRules(later, people) || !anybodyRules(then, people));
+    }
+
+    /** Returns whether even a principal that no ACL names is allowed an operation. */
+    private static boolean isOpen(AclAuthorizer control, ResourcePattern pattern) {
+        return control.of(STRANGER).operationsOn(pattern.kind(), pattern.name()) != 0;
+    }
+
+    private static Optional<Loss> loss(Question question, AclAuthorizer before, AclAuthorizer after) {
+        Caller caller = question.who();
+        ResourcePattern pattern = question.pattern();
+        int gone = before.of(caller).operationsOn(pattern.kind(), pattern.name())
+                & ~after.of(caller).operationsOn(pattern.kind(), pattern.name());
+        if (gone == 0) {
+            return Optional.empty(); // Fast path for most of the thousands of checks.
+        }
+        List<Operation> operations = AclJson.operations(pattern.kind()).stream()
+                .filter(operation -> (gone & operation.bit()) != 0)
+                .toList();
+        return operations.isEmpty() ? Optional.empty() : Optional.of(new Loss(caller.principal(), pattern, operations));
+    }
+
+    /** Returns whether any of the principals may change users and ACLs. */
+    static boolean anybodyRules(AclAuthorizer control, Set<String> people) {
+        return people.stream().anyMatch(principal -> mayRule(control, new Caller(principal, "")));
+    }
+
+    static boolean mayRule(AclAuthorizer control, Caller caller) {
+        return control.of(caller).allowsOnCluster(Operation.ALTER);
+    }
+
+    JsonObject json() {
+        JsonArray shown = new JsonArray();
+        losses.stream().limit(MAX_SHOWN).forEach(loss -> shown.add(loss.json()));
+        return new JsonObject()
+                .put("losses", shown)
+                .put("people", losses.stream().map(Loss::principal).distinct().count())
+                .put("complete", whole)
+                .put("locks_you_out", !callerKeeps)
+                .put("nobody_left", !someoneKeeps);
+    }
+}

@@ -1,0 +1,220 @@
+package io.millrace.kafka.api;
+
+import io.millrace.common.Invariants;
+import io.millrace.security.access.Access;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.security.access.Operation;
+import io.vertx.core.Future;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+
+/**
+ * The Kafka APIs that this broker serves, with their versions and handlers. Unlisted APIs are unsupported, and
+ * ApiVersions is served from this table. Immutable.
+ */
+public final class ApiTable {
+    private final Map<ApiKeys, Entry> entries;
+    private final AclAuthorizer access;
+    private final RequestObserver watch;
+
+    private ApiTable(Map<ApiKeys, Entry> entries, AclAuthorizer access, RequestObserver watch) {
+        this.entries = entries;
+        this.access = access;
+        this.watch = watch;
+    }
+
+    /** Returns a copy of this table that authorizes requests with {@code control}. */
+    public ApiTable controlledBy(AclAuthorizer control) {
+        return new ApiTable(entries, control, watch);
+    }
+
+    /** Returns a copy of this table with an observer of all requests. */
+    public ApiTable watched(RequestObserver watch) {
+        return new ApiTable(entries, access, watch);
+    }
+
+    /** Returns the request observer. */
+    public RequestObserver watch() {
+        return watch;
+    }
+
+    /** Returns the authorizer. */
+    public AclAuthorizer access() {
+        return access;
+    }
+
+    /** Starts an empty table. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** Returns the entry for a key; empty if this broker does not serve it. */
+    public Optional<Entry> find(ApiKeys key) {
+        return Optional.ofNullable(entries.get(key)).filter(Entry::isOffered);
+    }
+
+    /** All entries, by ascending key. */
+    public List<Entry> entries() {
+        return entries.values().stream().filter(Entry::isOffered).toList();
+    }
+
+    /** One API with its versions and handler. Immutable. */
+    public static final class Entry {
+        private final ApiKeys key;
+        private final short minVersion;
+        private final short maxVersion;
+        private final ApiHandler<ApiMessage, ? extends ApiMessage> handler;
+        private final RequiredPermission<ApiMessage> requiredPermission;
+        private final BooleanSupplier offered;
+
+        private Entry(
+                ApiKeys key,
+                int minVersion,
+                int maxVersion,
+                RequiredPermission<ApiMessage> requiredPermission,
+                ApiHandler<ApiMessage, ? extends ApiMessage> handler,
+                BooleanSupplier offered) {
+            this.offered = offered;
+            this.requiredPermission = requiredPermission;
+            this.key = key;
+            this.minVersion = (short) minVersion;
+            this.maxVersion = (short) maxVersion;
+            this.handler = handler;
+        }
+
+        public ApiKeys key() {
+            return key;
+        }
+
+        public short minVersion() {
+            return minVersion;
+        }
+
+        public short maxVersion() {
+            return maxVersion;
+        }
+
+        /** Returns whether the API is available, which requires that every broker in the cluster supports it. */
+        private boolean isOffered() {
+            return offered.getAsBoolean();
+        }
+
+        /** Returns whether this version is supported. */
+        public boolean supports(short version) {
+            return version >= minVersion && version <= maxVersion;
+        }
+
+        /** Authorizes a decoded request and passes it to the handler. */
+        public Future<? extends ApiMessage> handle(RequestContext context, ApiMessage request) {
+            if (context.access() != Access.EVERYTHING) {
+                Optional<RequestDeniedException> missing = requiredPermission.missing(context, request);
+                if (missing.isPresent()) {
+                    return Future.failedFuture(missing.get());
+                }
+            }
+            return handler.handle(context, request);
+        }
+    }
+
+    /** Collects entries, one per key. Confined to broker startup. */
+    public static final class Builder {
+        private final Map<ApiKeys, Entry> entries = new EnumMap<>(ApiKeys.class);
+
+        private Builder() {}
+
+        /**
+         * Registers a handler for versions {@code minVersion} to {@code maxVersion} inclusive, for brokers and super
+         * users only.
+         */
+        public <Q extends ApiMessage, R extends ApiMessage> Builder add(
+                ApiKeys key, int minVersion, int maxVersion, ApiHandler<Q, R> handler) {
+            return add(key, minVersion, maxVersion, RequiredPermission.onCluster(Operation.CLUSTER_ACTION), handler);
+        }
+
+        /** Registers a handler for callers that have the required permissions. */
+        public <Q extends ApiMessage, R extends ApiMessage> Builder add(
+                ApiKeys key,
+                int minVersion,
+                int maxVersion,
+                RequiredPermission<Q> requiredPermission,
+                ApiHandler<Q, R> handler) {
+            return put(key, minVersion, maxVersion, requiredPermission, handler, () -> true);
+        }
+
+        /**
+         * Registers a handler for an API that is not always advertised.
+         *
+         * @param offered whether it is currently advertised; evaluated for each request
+         */
+        public <Q extends ApiMessage, R extends ApiMessage> Builder addWhile(
+                BooleanSupplier offered,
+                ApiKeys key,
+                int minVersion,
+                int maxVersion,
+                RequiredPermission<Q> requiredPermission,
+                ApiHandler<Q, R> handler) {
+            return put(key, minVersion, maxVersion, requiredPermission, handler, offered);
+        }
+
+        private Builder put(
+                ApiKeys key,
+                int minVersion,
+                int maxVersion,
+                RequiredPermission<? extends ApiMessage> requiredPermission,
+                ApiHandler<? extends ApiMessage, ? extends ApiMessage> handler,
+                BooleanSupplier offered) {
+            Invariants.check(!entries.containsKey(key), "%s is listed twice", key);
+            Invariants.check(
+                    minVersion <= maxVersion
+                            && key.messageType.lowestSupportedVersion() <= minVersion
+                            && key.messageType.highestSupportedVersion(true) >= maxVersion,
+                    "%s does not support versions %d-%d",
+                    key,
+                    minVersion,
+                    maxVersion);
+            entries.put(
+                    key,
+                    new Entry(key, minVersion, maxVersion, eraseNeed(requiredPermission), erase(handler), offered));
+            return this;
+        }
+
+        /**
+         * Registers a handler that is open to all clients and describes this table, such as ApiVersions. It must not
+         * read the table before its first request.
+         */
+        public <Q extends ApiMessage, R extends ApiMessage> Builder addDescribing(
+                ApiKeys key, int minVersion, int maxVersion, Function<ApiTable, ApiHandler<Q, R>> handlerOf) {
+            return add(
+                    key,
+                    minVersion,
+                    maxVersion,
+                    RequiredPermission.nothing(),
+                    handlerOf.apply(new ApiTable(entries, AclAuthorizer.OFF, RequestObserver.NONE)));
+        }
+
+        /** Finishes the table; the builder must not be used afterwards. */
+        public ApiTable build() {
+            return new ApiTable(entries, AclAuthorizer.OFF, RequestObserver.NONE);
+        }
+
+        @SuppressWarnings("unchecked")
+        private static RequiredPermission<ApiMessage> eraseNeed(
+                RequiredPermission<? extends ApiMessage> requiredPermission) {
+            return (RequiredPermission<ApiMessage>) requiredPermission;
+        }
+
+        // Safe as long as each key is registered with a handler of its own message types, because the decoder creates
+        // exactly the request type of the key.
+        @SuppressWarnings("unchecked")
+        private static ApiHandler<ApiMessage, ? extends ApiMessage> erase(
+                ApiHandler<? extends ApiMessage, ? extends ApiMessage> handler) {
+            return (ApiHandler<ApiMessage, ? extends ApiMessage>) handler;
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.millrace.kafka.api.access;
+
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.common.Outcome;
+import io.millrace.security.access.AclEntry;
+import io.millrace.metadata.access.AccessService;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.CreateAclsResponseData.AclCreationResult;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * CreateAcls (key 30), versions 1-3: v2 is flexible, v3 adds the user resource type. ACLs fail independently, and
+ * creating an existing one is harmless. Rejected if authorization is disabled, as in Kafka.
+ */
+final class CreateAclsHandler implements ApiHandler<CreateAclsRequestData, CreateAclsResponseData> {
+    /** As in Kafka, whose controller writes at most this many records per operation. */
+    private static final int MAX_RULES = 10_000;
+
+    private final AccessService access;
+
+    CreateAclsHandler(AccessService access) {
+        this.access = access;
+    }
+
+    @Override
+    public Future<CreateAclsResponseData> handle(RequestContext context, CreateAclsRequestData request) {
+        if (!access.isOn()) {
+            return refuseAll(request, Errors.SECURITY_DISABLED, DescribeAclsHandler.NO_ACCESS_CONTROL);
+        }
+        if (request.creations().size() > MAX_RULES) {
+            return refuseAll(
+                    request,
+                    Errors.INVALID_REQUEST,
+                    "A request can create at most " + MAX_RULES + " ACLs. Split it into several requests.");
+        }
+        List<AclCreationResult> results = new ArrayList<>();
+        List<AclCreationResult> pending = new ArrayList<>();
+        List<AclEntry> rules = new ArrayList<>();
+        for (AclCreation wanted : request.creations()) {
+            AclCreationResult result = new AclCreationResult();
+            results.add(result);
+            Optional<String> complaint = AclBindings.complaint(wanted);
+            if (complaint.isPresent()) {
+                result.setErrorCode(Errors.INVALID_REQUEST.code()).setErrorMessage(complaint.get());
+            } else {
+                rules.add(AclBindings.rule(wanted));
+                pending.add(result);
+            }
+        }
+        CreateAclsResponseData answer = new CreateAclsResponseData().setResults(results);
+        return rules.isEmpty()
+                ? Future.succeededFuture(answer)
+                : access.add(rules).map(outcome -> {
+                    if (outcome instanceof Outcome.Refused<Integer> refused) {
+                        pending.forEach(result -> result.setErrorCode(
+                                        ErrorCodes.of(outcome).code())
+                                .setErrorMessage(refused.refusal().message()));
+                    }
+                    return answer;
+                });
+    }
+
+    private static Future<CreateAclsResponseData> refuseAll(
+            CreateAclsRequestData request, Errors error, String message) {
+        return Future.succeededFuture(new CreateAclsResponseData()
+                .setResults(request.creations().stream()
+                        .map(creation -> new AclCreationResult()
+                                .setErrorCode(error.code())
+                                .setErrorMessage(message))
+                        .toList()));
+    }
+}

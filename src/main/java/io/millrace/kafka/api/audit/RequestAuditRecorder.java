@@ -1,0 +1,73 @@
+package io.millrace.kafka.api.audit;
+
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.security.audit.AuditAction;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.audit.AuditOutcome;
+import io.millrace.security.audit.AuditedApi;
+import io.millrace.security.audit.AuditedCaller;
+import java.util.EnumSet;
+import java.util.Set;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the events that a {@link AuditExtractor} finds in one request to the audit log. Confined to that request. */
+final class RequestAuditRecorder {
+    /** The errors that indicate a denial. */
+    private static final Set<Errors> REFUSALS = EnumSet.of(
+            Errors.TOPIC_AUTHORIZATION_FAILED,
+            Errors.GROUP_AUTHORIZATION_FAILED,
+            Errors.CLUSTER_AUTHORIZATION_FAILED,
+            Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+            Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED);
+
+    private final AuditLog trail;
+    private final RequestContext context;
+    private @Nullable AuditedCaller who;
+
+    RequestAuditRecorder(AuditLog trail, RequestContext context) {
+        this.trail = trail;
+        this.context = context;
+    }
+
+    /** Returns whether an operation with this result may need an event. */
+    boolean keeps(AuditedApi api, short errorCode) {
+        return errorCode != 0 || trail.keeps(api.kind());
+    }
+
+    void add(AuditedApi api, @Nullable String name, short errorCode) {
+        add(api, name, errorCode, "");
+    }
+
+    /** Records one resource of a request. {@code detail} must not contain secrets. */
+    void add(AuditedApi api, @Nullable String name, short errorCode, String detail) {
+        Errors error = errorCode == 0 ? Errors.NONE : Errors.forCode(errorCode);
+        boolean refused = REFUSALS.contains(error);
+        if (!refused && !trail.keeps(api.kind())) {
+            return;
+        }
+        AuditOutcome auditOutcome = error == Errors.NONE
+                ? AuditOutcome.DONE
+                : refused ? AuditOutcome.refused(error.name()) : AuditOutcome.failed(error.name());
+        trail.note(
+                who(),
+                new AuditAction(api, name == null ? "" : name, detail, auditOutcome),
+                Integer.toString(context.correlationId()));
+    }
+
+    /** Records a resource only if access was denied. */
+    void addRefusal(AuditedApi api, @Nullable String name, short errorCode) {
+        if (errorCode != 0 && REFUSALS.contains(Errors.forCode(errorCode))) {
+            add(api, name, errorCode);
+        }
+    }
+
+    private AuditedCaller who() {
+        AuditedCaller known = who;
+        if (known == null) {
+            known = new AuditedCaller(context.caller(), context.listener(), context.isEncrypted(), context.clientId());
+            who = known;
+        }
+        return known;
+    }
+}

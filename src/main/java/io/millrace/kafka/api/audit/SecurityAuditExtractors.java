@@ -1,0 +1,156 @@
+package io.millrace.kafka.api.audit;
+
+import static io.millrace.security.audit.Activity.PASSWORD_CHANGED;
+import static io.millrace.security.audit.Activity.RIGHT_GRANTED;
+import static io.millrace.security.audit.Activity.RIGHT_REVOKED;
+import static io.millrace.security.audit.Activity.USER_DELETED;
+import static io.millrace.security.audit.AuditKind.ADMIN;
+import static io.millrace.security.access.Operation.ALTER;
+import static io.millrace.security.access.ResourceKind.CLUSTER;
+
+import io.millrace.security.audit.Activity;
+import io.millrace.security.audit.AuditedApi;
+import io.millrace.security.audit.Privilege;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.message.AlterUserScramCredentialsRequestData;
+import org.apache.kafka.common.message.AlterUserScramCredentialsResponseData;
+import org.apache.kafka.common.message.CreateAclsRequestData;
+import org.apache.kafka.common.message.CreateAclsRequestData.AclCreation;
+import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
+import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
+import org.apache.kafka.common.message.DeleteAclsRequestData;
+import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.message.DeleteAclsResponseData.DeleteAclsMatchingAcl;
+import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
+import org.apache.kafka.common.message.ExpireDelegationTokenResponseData;
+import org.apache.kafka.common.message.RenewDelegationTokenRequestData;
+import org.apache.kafka.common.message.RenewDelegationTokenResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+
+/**
+ * Extracts audit events for changes to users, ACLs and delegation tokens. For a credential, only its owner is recorded.
+ * Stateless.
+ */
+final class SecurityAuditExtractors {
+    private static final AuditedApi SET_PASSWORD = of(PASSWORD_CHANGED, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS);
+    private static final AuditedApi DELETE_USER = of(USER_DELETED, ApiKeys.ALTER_USER_SCRAM_CREDENTIALS);
+    private static final AuditedApi GRANT = of(RIGHT_GRANTED, ApiKeys.CREATE_ACLS);
+    private static final AuditedApi REVOKE = of(RIGHT_REVOKED, ApiKeys.DELETE_ACLS);
+
+    private static final AuditedApi CREATE_TOKEN = ofToken(Activity.CREATED, ApiKeys.CREATE_DELEGATION_TOKEN);
+    private static final AuditedApi RENEW_TOKEN = ofToken(Activity.UPDATED, ApiKeys.RENEW_DELEGATION_TOKEN);
+    private static final AuditedApi EXPIRE_TOKEN = ofToken(Activity.DELETED, ApiKeys.EXPIRE_DELEGATION_TOKEN);
+
+    private SecurityAuditExtractors() {}
+
+    private static AuditedApi of(Activity activity, ApiKeys key) {
+        return new AuditedApi(ADMIN, activity, key.name, ALTER, CLUSTER, "user");
+    }
+
+    static void addTo(RequestAudit audit) {
+        audit.add(ApiKeys.ALTER_USER_SCRAM_CREDENTIALS, ADMIN, SecurityAuditExtractors::alterUsers);
+        audit.add(ApiKeys.CREATE_ACLS, ADMIN, SecurityAuditExtractors::createRules);
+        audit.add(ApiKeys.DELETE_ACLS, ADMIN, SecurityAuditExtractors::deleteRules);
+        audit.add(ApiKeys.CREATE_DELEGATION_TOKEN, ADMIN, SecurityAuditExtractors::createToken);
+        audit.add(ApiKeys.RENEW_DELEGATION_TOKEN, ADMIN, SecurityAuditExtractors::renewToken);
+        audit.add(ApiKeys.EXPIRE_DELEGATION_TOKEN, ADMIN, SecurityAuditExtractors::expireToken);
+    }
+
+    private static AuditedApi ofToken(Activity activity, ApiKeys key) {
+        return new AuditedApi(ADMIN, activity, key.name, Operation.ALL, ResourceKind.DELEGATION_TOKEN);
+    }
+
+    private static void createToken(
+            CreateDelegationTokenRequestData request,
+            CreateDelegationTokenResponseData answer,
+            RequestAuditRecorder requestAuditRecorder) {
+        String owner =
+                answer.principalName().isEmpty() ? "" : "of " + answer.principalType() + ":" + answer.principalName();
+        requestAuditRecorder.add(CREATE_TOKEN, answer.tokenId(), answer.errorCode(), owner);
+    }
+
+    /** Requests identify a token by its secret, so the event does not say which token it is. */
+    private static void renewToken(
+            RenewDelegationTokenRequestData request,
+            RenewDelegationTokenResponseData answer,
+            RequestAuditRecorder requestAuditRecorder) {
+        requestAuditRecorder.add(RENEW_TOKEN, "", answer.errorCode());
+    }
+
+    private static void expireToken(
+            ExpireDelegationTokenRequestData request,
+            ExpireDelegationTokenResponseData answer,
+            RequestAuditRecorder requestAuditRecorder) {
+        requestAuditRecorder.add(EXPIRE_TOKEN, "", answer.errorCode());
+    }
+
+    private static void alterUsers(
+            AlterUserScramCredentialsRequestData request,
+            AlterUserScramCredentialsResponseData answer,
+            RequestAuditRecorder requestAuditRecorder) {
+        answer.results().forEach(result -> {
+            boolean deletes = request.deletions().stream()
+                    .anyMatch(deletion -> deletion.name().equals(result.user()));
+            requestAuditRecorder.add(deletes ? DELETE_USER : SET_PASSWORD, result.user(), result.errorCode());
+        });
+    }
+
+    private static void createRules(
+            CreateAclsRequestData request, CreateAclsResponseData answer, RequestAuditRecorder requestAuditRecorder) {
+        for (int index = 0;
+                index < request.creations().size() && index < answer.results().size();
+                index++) {
+            AclCreation wanted = request.creations().get(index);
+            requestAuditRecorder.add(
+                    GRANT,
+                    wanted.principal(),
+                    answer.results().get(index).errorCode(),
+                    rule(
+                            wanted.permissionType(),
+                            wanted.operation(),
+                            wanted.resourceType(),
+                            wanted.resourcePatternType(),
+                            wanted.resourceName(),
+                            wanted.host()));
+        }
+    }
+
+    private static void deleteRules(
+            DeleteAclsRequestData request, DeleteAclsResponseData answer, RequestAuditRecorder requestAuditRecorder) {
+        answer.filterResults().forEach(result -> {
+            if (result.errorCode() != 0) {
+                requestAuditRecorder.add(REVOKE, "", result.errorCode());
+            }
+            result.matchingAcls()
+                    .forEach(deleted ->
+                            requestAuditRecorder.add(REVOKE, deleted.principal(), deleted.errorCode(), rule(deleted)));
+        });
+    }
+
+    private static String rule(DeleteAclsMatchingAcl deleted) {
+        return rule(
+                deleted.permissionType(),
+                deleted.operation(),
+                deleted.resourceType(),
+                deleted.patternType(),
+                deleted.resourceName(),
+                deleted.host());
+    }
+
+    private static String rule(byte permission, byte operation, byte kind, byte pattern, String name, String host) {
+        return new Privilege(
+                        AclPermissionType.fromCode(permission).name(),
+                        AclOperation.fromCode(operation).name(),
+                        ResourceType.fromCode(kind).name(),
+                        name,
+                        pattern == PatternType.PREFIXED.code(),
+                        host)
+                .toString();
+    }
+}

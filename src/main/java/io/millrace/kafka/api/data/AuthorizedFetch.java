@@ -1,0 +1,84 @@
+package io.millrace.kafka.api.data;
+
+import static io.millrace.security.access.Operation.DESCRIBE;
+import static io.millrace.security.access.Operation.READ;
+import static io.millrace.security.access.ResourceKind.TOPIC;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.security.access.Access;
+import io.millrace.partition.service.FetchCommand;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.FetchedPartition;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Fetches only the partitions that the client may read. Authorizes every request, because a session outlives ACL
+ * changes. Stateless and thread-safe.
+ */
+record AuthorizedFetch(FetchService service, ClusterView cluster) {
+    private static final OperationError REFUSED = new OperationError(
+            OperationError.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to read this topic.");
+
+    /**
+     * The ID of a topic that the caller may not describe is reported as unknown. A client that has already read the
+     * topic in this session gets an authorization error instead: on an unknown ID, a consumer drops the topic and does
+     * not rediscover it until minutes after the permission is restored.
+     */
+    private static final OperationError UNKNOWN =
+            new OperationError(OperationError.Reason.UNKNOWN_TOPIC_ID, "The topic ID does not exist.");
+
+    Future<List<Outcome<FetchedPartition>>> fetch(
+            Access access, boolean byId, List<FetchTarget> targets, FetchCommand command) {
+        if (access == Access.EVERYTHING) {
+            return service.fetch(command);
+        }
+        List<PartitionRead> reads = command.reads();
+        List<Optional<OperationError>> refusals = new ArrayList<>(reads.size());
+        List<PartitionRead> rest = new ArrayList<>(reads.size());
+        for (FetchTarget target : targets) {
+            Optional<OperationError> refusal = refusal(access, byId, target);
+            refusals.add(refusal);
+            if (refusal.isEmpty()) {
+                rest.add(target.read());
+            }
+        }
+        if (rest.size() == reads.size()) {
+            return service.fetch(command);
+        }
+        Future<List<Outcome<FetchedPartition>>> fetched = rest.isEmpty()
+                ? Future.succeededFuture(List.of())
+                : service.fetch(command.of(rest).atOnce());
+        return fetched.map(outcomes -> {
+            Iterator<Outcome<FetchedPartition>> next = outcomes.iterator();
+            List<Outcome<FetchedPartition>> all = new ArrayList<>(refusals.size());
+            refusals.forEach(
+                    refusal -> all.add(refusal.isEmpty() ? next.next() : new Outcome.Refused<>(refusal.get())));
+            return all;
+        });
+    }
+
+    /**
+     * Returns the error for a partition; empty if it may be read, or if the service does not know its topic ID either.
+     */
+    private Optional<OperationError> refusal(Access access, boolean byId, FetchTarget target) {
+        PartitionRead read = target.read();
+        if (!byId) {
+            return access.allows(READ, TOPIC, read.topic()) ? Optional.empty() : Optional.of(REFUSED);
+        }
+        Optional<TopicRegistration> topic = cluster.image().topic(read.topicId());
+        if (topic.isEmpty() || access.allows(READ, TOPIC, topic.get().name())) {
+            return Optional.empty();
+        }
+        boolean known =
+                target.served() || access.allows(DESCRIBE, TOPIC, topic.get().name());
+        return Optional.of(known ? REFUSED : UNKNOWN);
+    }
+}

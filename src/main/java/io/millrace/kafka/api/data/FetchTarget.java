@@ -1,0 +1,79 @@
+package io.millrace.kafka.api.data;
+
+import io.millrace.common.TopicId;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
+
+/**
+ * One partition of a fetch session: the next read and the state last sent to the client. Owned by its {@link
+ * FetchSession}.
+ *
+ * <p>The read is cached, so that unchanged partitions of a large session cost nothing per request.
+ */
+final class FetchTarget {
+    /** Identifies a partition within a session: by topic ID if the request version has one, otherwise by name. */
+    record Key(TopicId topicId, String topic, int partition) {}
+
+    private static final long NEVER_TOLD = -1;
+
+    private PartitionRead read;
+    private long toldHighWatermark = NEVER_TOLD;
+    private long toldLogStartOffset = NEVER_TOLD;
+    private boolean served;
+
+    FetchTarget(Key key, FetchPartition wanted) {
+        this.read = read(key, wanted);
+    }
+
+    PartitionRead read() {
+        return read;
+    }
+
+    /** Returns whether the client was ever authorized for this partition, and so knows the topic. */
+    boolean served() {
+        return served;
+    }
+
+    /** Applies the client's new fetch parameters. */
+    void update(Key key, FetchPartition wanted) {
+        read = read(key, wanted);
+    }
+
+    private static PartitionRead read(Key key, FetchPartition wanted) {
+        return new PartitionRead(
+                key.topicId(),
+                key.topic(),
+                wanted.partition(),
+                wanted.fetchOffset(),
+                Math.max(0, wanted.partitionMaxBytes()),
+                wanted.currentLeaderEpoch(),
+                wanted.lastFetchedEpoch());
+    }
+
+    /**
+     * Records the state that is about to be sent.
+     *
+     * @return whether there is anything new for the client
+     */
+    boolean tell(PartitionData answer) {
+        boolean failed = answer.errorCode() != Errors.NONE.code();
+        served |= !failed;
+        boolean news = failed
+                || sizeBytes(answer.records()) > 0
+                || answer.highWatermark() != toldHighWatermark
+                || answer.logStartOffset() != toldLogStartOffset
+                || answer.divergingEpoch().epoch() >= 0
+                || answer.preferredReadReplica() >= 0;
+        // After an error, the full state is sent again.
+        toldHighWatermark = failed ? NEVER_TOLD : answer.highWatermark();
+        toldLogStartOffset = answer.logStartOffset();
+        return news;
+    }
+
+    static int sizeBytes(BaseRecords records) {
+        return records == null ? 0 : records.sizeInBytes();
+    }
+}

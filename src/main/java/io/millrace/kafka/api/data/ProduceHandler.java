@@ -1,0 +1,260 @@
+package io.millrace.kafka.api.data;
+
+import static io.millrace.security.access.Operation.WRITE;
+import static io.millrace.security.access.ResourceKind.TOPIC;
+import static io.millrace.security.access.ResourceKind.TRANSACTIONAL_ID;
+
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.TopicIds;
+import io.millrace.metadata.ClusterView;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.security.access.Access;
+import io.millrace.partition.service.AppendCommand;
+import io.millrace.partition.service.AppendReply;
+import io.millrace.partition.service.ProduceService;
+import io.millrace.partition.service.TransactionScope;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.ProduceRequestData;
+import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
+import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+
+/**
+ * Produce (key 0), versions 3-13: v5 adds the log start offset, v7 zstd (KIP-110), v8 an error message (KIP-467), v9 is
+ * flexible, v10 adds the current leader (see {@link HintedProduceHandler}), v11 may return TRANSACTION_ABORTABLE, v12
+ * adds partitions to the transaction implicitly (both KIP-890), v13 uses topic IDs (KIP-516).
+ *
+ * <p>With acks=0 there is no response, and an error closes the connection, which is the only signal such a producer can
+ * see. An isolated broker closes the connection after its response: clients request metadata from the least loaded
+ * broker, which would be this one for as long as it is isolated.
+ *
+ * <p>Differs from Kafka: errors carry a message in every version that allows one; null records are INVALID_RECORD,
+ * where Kafka never responds; a duplicate partition is appended twice and gets two results. No client may write to
+ * internal topics, whereas Kafka trusts the client ID {@code __admin_client}.
+ */
+final class ProduceHandler implements ApiHandler<ProduceRequestData, ProduceResponseData> {
+    private static final short ABORTABLE_SINCE = 11;
+    private static final short ADDS_PARTITIONS_SINCE = 12;
+    private static final short TOPIC_IDS_SINCE = 13;
+    private static final ByteBuffer NO_RECORDS = ByteBuffer.allocate(0);
+
+    private static final OperationError NOT_ALLOWED = new OperationError(
+            OperationError.Reason.TOPIC_NOT_ALLOWED, "The client is not authorized to write to this topic.");
+
+    private final ProduceService service;
+    private final ClusterView cluster;
+
+    ProduceHandler(ProduceService service, ClusterView cluster) {
+        this.service = service;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public Future<ProduceResponseData> handle(RequestContext context, ProduceRequestData request) {
+        if (request.acks() == 0) {
+            context.suppressResponse();
+        }
+        boolean transactional = request.transactionalId() != null;
+        if (transactional && !context.may(WRITE, TRANSACTIONAL_ID, request.transactionalId())) {
+            return answer(context, request, refuseAll(request));
+        }
+        List<AppendCommand> commands = new ArrayList<>();
+        List<Optional<OperationError>> refusals = new ArrayList<>();
+        for (TopicProduceData topic : request.topicData()) {
+            boolean allowed = mayWrite(context, topic);
+            for (PartitionProduceData partition : topic.partitionData()) {
+                ByteBuffer records = recordsOf(partition);
+                if (!transactional && ProducedRecords.isTransactional(records)) {
+                    return answer(context, request, refuseAll(request));
+                }
+                Optional<OperationError> refusal =
+                        allowed ? refusal(context.apiVersion(), topic, records) : Optional.of(NOT_ALLOWED);
+                refusals.add(refusal);
+                if (refusal.isEmpty()) {
+                    commands.add(
+                            new AppendCommand(TopicIds.of(topic.topicId()), topic.name(), partition.index(), records));
+                }
+            }
+        }
+        return service.append(commands, scope(context, request), request.acks(), request.timeoutMs())
+                .compose(outcomes -> {
+                    sendToOthers(context, outcomes);
+                    context.slowDown(service.pauseMs(commands));
+                    return answer(context, request, response(context.apiVersion(), request, refusals, outcomes));
+                });
+    }
+
+    /**
+     * Authorizes by topic name; an unknown ID is left for the service to reject. As in Kafka, a producer that may no
+     * longer even describe the topic gets an authorization error. It would take an unknown ID for stale broker metadata
+     * and retry for minutes.
+     */
+    private boolean mayWrite(RequestContext context, TopicProduceData topic) {
+        if (context.access() == Access.EVERYTHING) {
+            return true;
+        }
+        if (context.apiVersion() < TOPIC_IDS_SINCE) {
+            return context.may(WRITE, TOPIC, topic.name());
+        }
+        return cluster.image()
+                .topic(TopicIds.of(topic.topicId()))
+                .map(known -> context.may(WRITE, TOPIC, known.name()))
+                .orElse(true);
+    }
+
+    /** Makes the producer look for the leader elsewhere if this broker has no usable metadata. */
+    private static void sendToOthers(RequestContext context, List<Outcome<AppendReply>> outcomes) {
+        for (Outcome<AppendReply> outcome : outcomes) {
+            if (outcome instanceof Outcome.Refused<AppendReply> refused
+                    && refused.refusal().reason() == OperationError.Reason.SEPARATED) {
+                context.closeConnection(refused.refusal().message());
+                return;
+            }
+        }
+    }
+
+    private static Optional<TransactionScope> scope(RequestContext context, ProduceRequestData request) {
+        return Optional.ofNullable(request.transactionalId())
+                .map(id -> new TransactionScope(id, context.apiVersion() >= ADDS_PARTITIONS_SINCE));
+    }
+
+    private static ByteBuffer recordsOf(PartitionProduceData partition) {
+        return partition.records() instanceof MemoryRecords records ? records.buffer() : NO_RECORDS;
+    }
+
+    private static Optional<OperationError> refusal(short version, TopicProduceData topic, ByteBuffer records) {
+        if (version >= TOPIC_IDS_SINCE && topic.topicId().equals(Uuid.ZERO_UUID)) {
+            return Optional.of(new OperationError(OperationError.Reason.UNKNOWN_TOPIC_ID, "the topic ID is zero"));
+        }
+        return ProducedRecords.refusal(records, version);
+    }
+
+    private static ProduceResponseData response(
+            short version,
+            ProduceRequestData request,
+            List<Optional<OperationError>> refusals,
+            List<Outcome<AppendReply>> outcomes) {
+        Iterator<Optional<OperationError>> refusal = refusals.iterator();
+        Iterator<Outcome<AppendReply>> outcome = outcomes.iterator();
+        ProduceResponseData response = new ProduceResponseData();
+        for (TopicProduceData topic : request.topicData()) {
+            List<PartitionProduceResponse> partitions =
+                    new ArrayList<>(topic.partitionData().size());
+            for (PartitionProduceData partition : topic.partitionData()) {
+                Optional<OperationError> refused = refusal.next();
+                partitions.add(
+                        refused.isPresent()
+                                ? refused(partition.index(), refused.get())
+                                : answered(version, partition.index(), outcome.next()));
+            }
+            response.responses()
+                    .add(new TopicProduceResponse()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId())
+                            .setPartitionResponses(partitions));
+        }
+        return response;
+    }
+
+    private static PartitionProduceResponse answered(short version, int partition, Outcome<AppendReply> outcome) {
+        if (outcome instanceof Outcome.Refused<AppendReply> refused) {
+            OperationError operationError = refused.refusal();
+            // Without a log start offset, the Java client retries UNKNOWN_PRODUCER_ID with the same epoch until it
+            // times out.
+            return error(partition, errorIn(version, operationError))
+                    .setLogStartOffset(operationError.reason() == OperationError.Reason.UNKNOWN_PRODUCER_ID ? 0 : -1)
+                    .setErrorMessage(operationError.message())
+                    .setRecordErrors(operationError.faults().stream()
+                            .map(fault -> new BatchIndexAndErrorMessage()
+                                    .setBatchIndex(fault.index())
+                                    .setBatchIndexErrorMessage(fault.message()))
+                            .toList());
+        }
+        AppendReply reply = ((Outcome.Done<AppendReply>) outcome).value();
+        return new PartitionProduceResponse()
+                .setIndex(partition)
+                .setBaseOffset(reply.baseOffset())
+                .setLogAppendTimeMs(reply.logAppendTimeMs())
+                .setLogStartOffset(reply.logStartOffset());
+    }
+
+    /** Maps transaction errors that older clients would treat as fatal. */
+    private static Errors errorIn(short version, OperationError operationError) {
+        boolean known = switch (operationError.reason()) {
+            case TRANSACTION_ABORTABLE -> version >= ABORTABLE_SINCE;
+            case CONCURRENT_TRANSACTIONS -> version >= ADDS_PARTITIONS_SINCE;
+            default -> true;
+        };
+        if (known) {
+            return ErrorCodes.of(operationError.reason());
+        }
+        return operationError.reason() == OperationError.Reason.TRANSACTION_ABORTABLE
+                ? Errors.INVALID_TXN_STATE
+                : Errors.NOT_ENOUGH_REPLICAS;
+    }
+
+    private static PartitionProduceResponse refused(int partition, OperationError operationError) {
+        return error(partition, ErrorCodes.of(operationError.reason())).setErrorMessage(operationError.message());
+    }
+
+    private static PartitionProduceResponse error(int partition, Errors error) {
+        return new PartitionProduceResponse()
+                .setIndex(partition)
+                .setErrorCode(error.code())
+                .setBaseOffset(-1)
+                .setLogStartOffset(-1);
+    }
+
+    /**
+     * Rejects all partitions, because the caller is not authorized for the transaction or sent transactional records
+     * without a transactional ID.
+     */
+    private static ProduceResponseData refuseAll(ProduceRequestData request) {
+        ProduceResponseData response = new ProduceResponseData();
+        for (TopicProduceData topic : request.topicData()) {
+            response.responses()
+                    .add(new TopicProduceResponse()
+                            .setName(topic.name())
+                            .setTopicId(topic.topicId())
+                            .setPartitionResponses(topic.partitionData().stream()
+                                    .map(partition ->
+                                            error(partition.index(), Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED))
+                                    .toList()));
+        }
+        return response;
+    }
+
+    private static Future<ProduceResponseData> answer(
+            RequestContext context, ProduceRequestData request, ProduceResponseData response) {
+        if (request.acks() == 0) {
+            firstError(response).ifPresent(context::closeConnection);
+        }
+        return Future.succeededFuture(response);
+    }
+
+    private static Optional<String> firstError(ProduceResponseData response) {
+        for (TopicProduceResponse topic : response.responses()) {
+            for (PartitionProduceResponse partition : topic.partitionResponses()) {
+                if (partition.errorCode() != Errors.NONE.code()) {
+                    return Optional.of("produce request with acks=0 to " + topic.name() + "-" + partition.index()
+                            + " failed: " + Errors.forCode(partition.errorCode()) + ", " + partition.errorMessage());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,42 @@
+package io.millrace.kafka.api.streams;
+
+import static io.millrace.security.access.Operation.READ;
+import static io.millrace.security.access.ResourceKind.GROUP;
+
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.RequiredPermission;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.metadata.service.TopicService;
+import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/**
+ * Registers the streams group APIs. Topologies are known only from what members report, so the API for full topology
+ * descriptions (key 93) is not served; Kafka requests those only if a plugin stores them.
+ */
+public final class StreamsApis {
+    private StreamsApis() {}
+
+    /**
+     * Adds the streams group handlers.
+     *
+     * @param known whether every broker that may coordinate a group supports streams groups
+     */
+    public static void addTo(ApiTable.Builder apis, GroupService groups, TopicService topics, BooleanSupplier known) {
+        apis.addWhile(
+                        known,
+                        ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                        0,
+                        1,
+                        RequiredPermission.on(READ, GROUP, StreamsGroupHeartbeatRequestData::groupId),
+                        new StreamsGroupHeartbeatHandler(groups, new ApplicationTopics(topics)))
+                .addWhile(
+                        known,
+                        ApiKeys.STREAMS_GROUP_DESCRIBE,
+                        0,
+                        1,
+                        RequiredPermission.nothing(),
+                        new StreamsGroupDescribeHandler(groups));
+    }
+}

@@ -1,0 +1,166 @@
+package io.millrace.kafka.api.topic;
+
+import static io.millrace.security.access.Operation.DELETE;
+import static io.millrace.security.access.Operation.DESCRIBE;
+
+import io.millrace.kafka.api.ApiHandler;
+import io.millrace.kafka.api.ErrorCodes;
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.RequestTopicResolver;
+import io.millrace.kafka.api.TopicIds;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.TopicSelector;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.metadata.service.TopicService;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
+import org.apache.kafka.common.message.DeleteTopicsRequestData.DeleteTopicState;
+import org.apache.kafka.common.message.DeleteTopicsResponseData;
+import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * DeleteTopics (key 20), versions 1-6: v5 adds error messages, v6 accepts topic IDs instead of names. Responds when the
+ * partitions are closed. Differs from Kafka: a topic that is given by both name and ID gets an error for each, not just
+ * one.
+ */
+final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData, DeleteTopicsResponseData> {
+    private static final int TOPIC_STATES_SINCE = 6;
+    private static final int DELETION_DISABLED_SINCE = 3;
+
+    private final TopicService topics;
+    private final ClusterView cluster;
+    private final MutationQuota quota;
+
+    DeleteTopicsHandler(TopicService topics, ClusterView cluster, MutationQuota quota) {
+        this.topics = topics;
+        this.cluster = cluster;
+        this.quota = quota;
+    }
+
+    @Override
+    public Future<DeleteTopicsResponseData> handle(RequestContext context, DeleteTopicsRequestData request) {
+        DeleteTopicsResponseData response = new DeleteTopicsResponseData();
+        List<DeleteTopicState> accepted = new ArrayList<>();
+        Map<DeleteTopicState, Long> mentions = wanted(context, request).stream()
+                .collect(Collectors.groupingBy(Function.identity(), LinkedHashMap::new, Collectors.counting()));
+        RequestTopicResolver asked = new RequestTopicResolver(cluster.image(), context);
+        mentions.forEach((wanted, count) -> {
+            Optional<OperationError> refusal =
+                    complaint(wanted, count).or(() -> refusal(asked, wanted)).or(() -> overQuota(context, wanted));
+            if (refusal.isEmpty()) {
+                accepted.add(wanted);
+            } else {
+                response.responses()
+                        .add(failed(
+                                wanted,
+                                ErrorCodes.of(refusal.get().reason()),
+                                refusal.get().message()));
+            }
+        });
+        List<TopicSelector> selectors =
+                accepted.stream().map(DeleteTopicsHandler::selector).toList();
+        return topics.delete(selectors).map(outcomes -> {
+            for (int index = 0; index < accepted.size(); index++) {
+                response.responses().add(result(context, accepted.get(index), outcomes.get(index)));
+            }
+            return response;
+        });
+    }
+
+    private static List<DeleteTopicState> wanted(RequestContext context, DeleteTopicsRequestData request) {
+        return context.apiVersion() >= TOPIC_STATES_SINCE
+                ? request.topics()
+                : request.topicNames().stream()
+                        .map(name -> new DeleteTopicState().setName(name))
+                        .toList();
+    }
+
+    private static Optional<OperationError> complaint(DeleteTopicState wanted, long mentions) {
+        boolean hasId = !wanted.topicId().equals(Uuid.ZERO_UUID);
+        if (wanted.name() == null && !hasId) {
+            return invalid("Neither a topic name nor a topic ID was specified.");
+        }
+        if (wanted.name() != null && hasId) {
+            return invalid("Specify either a topic name or a topic ID, not both.");
+        }
+        return mentions == 1
+                ? Optional.empty()
+                : invalid("The topic appears more than once in the request and was not deleted.");
+    }
+
+    private static Optional<OperationError> invalid(String message) {
+        return Optional.of(new OperationError(Reason.INVALID_REQUEST, message));
+    }
+
+    /**
+     * Returns the reason why the topic cannot be deleted, if any. Its existence is revealed only to a caller that may
+     * describe it.
+     */
+    private static Optional<OperationError> refusal(RequestTopicResolver asked, DeleteTopicState wanted) {
+        if (asked.context().access().allowsOnCluster(DELETE)) {
+            return Optional.empty();
+        }
+        boolean byId = wanted.name() == null;
+        Outcome<TopicRegistration> seen = asked.find(DESCRIBE, byId, wanted.name(), wanted.topicId());
+        Outcome<TopicRegistration> topic = seen instanceof Outcome.Refused<TopicRegistration>
+                ? seen
+                : asked.find(DELETE, byId, wanted.name(), wanted.topicId());
+        return topic instanceof Outcome.Refused<TopicRegistration> refused
+                ? Optional.of(refused.refusal())
+                : Optional.empty();
+    }
+
+    private Optional<OperationError> overQuota(RequestContext context, DeleteTopicState wanted) {
+        ClusterImage image = cluster.image();
+        int partitions = (wanted.name() == null
+                        ? image.topic(TopicIds.of(wanted.topicId()))
+                        : image.topic(wanted.name()))
+                .map(topic -> topic.partitions().size())
+                .orElse(0);
+        return quota.allowsToDelete(context, partitions) ? Optional.empty() : Optional.of(MutationQuota.USED_UP);
+    }
+
+    private static TopicSelector selector(DeleteTopicState wanted) {
+        Uuid id = wanted.topicId();
+        return wanted.name() != null
+                ? new TopicSelector.ByName(wanted.name())
+                : new TopicSelector.ById(new TopicId(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+    }
+
+    private static DeletableTopicResult result(
+            RequestContext context, DeleteTopicState wanted, Outcome<TopicRegistration> outcome) {
+        if (outcome instanceof Outcome.Done<TopicRegistration> done) {
+            TopicId id = done.value().id();
+            return new DeletableTopicResult()
+                    .setName(done.value().name())
+                    .setTopicId(new Uuid(id.mostSignificantBits(), id.leastSignificantBits()));
+        }
+        OperationError operationError = ((Outcome.Refused<TopicRegistration>) outcome).refusal();
+        boolean tooOldToKnow = operationError.reason() == Reason.TOPIC_DELETION_DISABLED
+                && context.apiVersion() < DELETION_DISABLED_SINCE;
+        return failed(
+                wanted,
+                tooOldToKnow ? Errors.INVALID_REQUEST : ErrorCodes.of(operationError.reason()),
+                operationError.message());
+    }
+
+    private static DeletableTopicResult failed(DeleteTopicState wanted, Errors error, String message) {
+        return UnknownTopicResponses.deleted(wanted.name(), wanted.topicId())
+                .setErrorCode(error.code())
+                .setErrorMessage(message);
+    }
+}

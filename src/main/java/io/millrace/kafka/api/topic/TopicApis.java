@@ -1,0 +1,42 @@
+package io.millrace.kafka.api.topic;
+
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.RequiredPermission;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.metadata.service.TopicService;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+/** Registers the APIs for topics and partitions. */
+public final class TopicApis {
+    private TopicApis() {}
+
+    public static void addTo(ApiTable.Builder apis, ClusterView cluster, TopicService topics, ConfigService configs) {
+        MutationQuota quota = new MutationQuota(cluster, configs);
+        apis.add(ApiKeys.METADATA, 0, 13, RequiredPermission.nothing(), new MetadataHandler(cluster, topics, configs))
+                .add(
+                        ApiKeys.CREATE_TOPICS,
+                        2,
+                        7,
+                        RequiredPermission.nothing(),
+                        new CreateTopicsHandler(topics, configs, quota))
+                .add(
+                        ApiKeys.DELETE_TOPICS,
+                        1,
+                        6,
+                        RequiredPermission.nothing(),
+                        new DeleteTopicsHandler(topics, cluster, quota))
+                .add(
+                        ApiKeys.CREATE_PARTITIONS,
+                        0,
+                        3,
+                        RequiredPermission.nothing(),
+                        new CreatePartitionsHandler(topics, quota))
+                .add(
+                        ApiKeys.DESCRIBE_TOPIC_PARTITIONS,
+                        0,
+                        0,
+                        RequiredPermission.nothing(),
+                        new DescribeTopicPartitionsHandler(cluster, configs));
+    }
+}

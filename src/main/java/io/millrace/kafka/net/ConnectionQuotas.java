@@ -1,0 +1,158 @@
+package io.millrace.kafka.net;
+
+import io.millrace.common.Clock;
+import io.millrace.security.quota.ClientQuotas;
+import io.millrace.security.quota.ClientQuotas.Limit;
+import io.millrace.security.quota.QuotaKind;
+import io.millrace.security.quota.QuotaMeters;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
+
+/**
+ * Charges the requests of one connection to its client's quotas, and computes how long to mute the connection. A client
+ * that exceeds a quota gets its response immediately, with a throttle time (KIP-219).
+ *
+ * <p>Confined to the connection's event loop. Without quotas, the cost is one comparison per request.
+ */
+final class ConnectionQuotas {
+    /** The maximum throttle time for the request time quota. */
+    private static final long MOST_FOR_TIME_MS = 1_000;
+
+    /** A longer client ID is looked up for each request, so that idle connections do not keep it. */
+    private static final int MAX_KEPT_ID_CHARS = 256;
+
+    private final QuotaMeters meters;
+    private final Clock clock;
+
+    /** The quotas and client for which the limits below are cached. */
+    private ClientQuotas known = ClientQuotas.NONE;
+
+    private String principal = "";
+    private String clientId = "";
+    private final Map<QuotaKind, Limit> limits = new EnumMap<>(QuotaKind.class);
+
+    ConnectionQuotas(QuotaMeters meters, Clock clock) {
+        this.meters = meters;
+        this.clock = clock;
+    }
+
+    /** Returns whether any quotas apply. */
+    boolean apply() {
+        return !meters.quotas().isEmpty();
+    }
+
+    /** Runs the handler and records the time that it takes on this thread. */
+    void begin(Exchange exchange, Runnable handle) {
+        limitFetch(exchange);
+        exchange.limitedBy(this);
+        long beganNanos = clock.nowNanos();
+        handle.run();
+        exchange.worked(clock.nowNanos() - beganNanos);
+    }
+
+    /** Caps the size of a fetch at the client's maximum burst. */
+    private void limitFetch(Exchange exchange) {
+        ApiMessage request = exchange.request().body().data();
+        if (request instanceof FetchRequestData fetch) {
+            most(exchange).ifPresent(most -> fetch.setMaxBytes(Math.min(fetch.maxBytes(), most)));
+        } else if (request instanceof ShareFetchRequestData fetch) {
+            most(exchange).ifPresent(most -> fetch.setMaxBytes(Math.min(fetch.maxBytes(), most)));
+        }
+    }
+
+    private Optional<Integer> most(Exchange exchange) {
+        return limit(exchange, QuotaKind.FETCHED_BYTES).map(limit ->
+                (int) Math.min(Integer.MAX_VALUE, Math.max(1, meters.most(limit))));
+    }
+
+    /**
+     * Charges a request before its response is sent, and sets the response's throttle time.
+     *
+     * @return the milliseconds for which to mute the connection; 0 if the client is within its quotas
+     */
+    long charge(Exchange exchange) {
+        ApiKeys key = exchange.request().key();
+        long waitMs = use(exchange, QuotaKind.REQUEST_TIME, exchange.workedNanos() / percent());
+        waitMs = Math.max(exchange.waitMs(), Math.min(waitMs, MOST_FOR_TIME_MS));
+        if (key == ApiKeys.PRODUCE) {
+            waitMs = Math.max(
+                    waitMs,
+                    use(exchange, QuotaKind.PRODUCED_BYTES, exchange.request().bodyBytes()));
+        }
+        Optional<ApiMessage> answer = exchange.answer();
+        if ((key == ApiKeys.FETCH || key == ApiKeys.SHARE_FETCH)
+                && answer.isPresent()
+                && limit(exchange, QuotaKind.FETCHED_BYTES).isPresent()) {
+            waitMs = Math.max(waitMs, use(exchange, QuotaKind.FETCHED_BYTES, bytes(exchange, answer.get())));
+        }
+        return tell(exchange, waitMs);
+    }
+
+    /** Sets the response's throttle time, if any, and returns it. */
+    static long tell(Exchange exchange, long waitMs) {
+        if (waitMs > 0) {
+            exchange.answer().ifPresent(answer -> ThrottleTime.set(answer, (int) Math.min(Integer.MAX_VALUE, waitMs)));
+        }
+        return waitMs;
+    }
+
+    /**
+     * Records partition mutations, unless the client exceeds its quota and the request can be rejected.
+     *
+     * @return the throttle time; empty if the client is within its quota
+     */
+    Optional<Long> change(Exchange exchange, int partitions, boolean refuses) {
+        Optional<Limit> limit = limit(exchange, QuotaKind.MUTATIONS);
+        return refuses
+                ? limit.flatMap(one -> meters.refusedMs(one, partitions))
+                : limit.map(one -> meters.use(one, partitions)).filter(waitMs -> waitMs > 0);
+    }
+
+    /** Returns the nanoseconds in one percent of a thread-second. */
+    private static double percent() {
+        return TimeUnit.SECONDS.toNanos(1) / 100.0;
+    }
+
+    /** Returns the size of the whole response, including its length prefix, as Kafka counts it. */
+    private static double bytes(Exchange exchange, ApiMessage answer) {
+        return Integer.BYTES
+                + answer.size(new ObjectSerializationCache(), exchange.request().version());
+    }
+
+    private long use(Exchange exchange, QuotaKind kind, double amount) {
+        return limit(exchange, kind).map(limit -> meters.use(limit, amount)).orElse(0L);
+    }
+
+    @SuppressWarnings(
+            "ReferenceEquality") // Unchanged quotas are the same instance, and comparing their contents would be slow.
+    private Optional<Limit> limit(Exchange exchange, QuotaKind kind) {
+        ClientQuotas now = meters.quotas();
+        if (exchange.clientId().length() > MAX_KEPT_ID_CHARS) {
+            return now.of(kind, user(exchange.principal()), exchange.clientId());
+        }
+        if (now != known
+                || !exchange.clientId().equals(clientId)
+                || !exchange.principal().equals(principal)) {
+            known = now;
+            clientId = exchange.clientId();
+            principal = exchange.principal();
+            limits.clear();
+            String user = user(principal);
+            for (QuotaKind each : QuotaKind.values()) {
+                now.of(each, user, clientId).ifPresent(limit -> limits.put(each, limit));
+            }
+        }
+        return Optional.ofNullable(limits.get(kind));
+    }
+
+    private static String user(String principal) {
+        return principal.substring(principal.indexOf(':') + 1);
+    }
+}

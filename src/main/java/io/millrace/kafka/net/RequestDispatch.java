@@ -1,0 +1,158 @@
+package io.millrace.kafka.net;
+
+import io.millrace.kafka.api.ApiTable;
+import io.millrace.kafka.api.RequestDeniedException;
+import io.millrace.common.Clock;
+import io.millrace.common.metrics.RequestMeters;
+import io.millrace.kafka.protocol.DecodedRequest;
+import io.millrace.kafka.protocol.DecodedRequest.Request;
+import io.millrace.kafka.protocol.EncodedResponse;
+import io.millrace.kafka.protocol.RequestDecoder;
+import io.millrace.kafka.protocol.ResponseEncoder;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.UnknownServerException;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Routes requests to their handlers and encodes the responses. Shared by all connections. Immutable and thread-safe;
+ * each exchange stays on its connection's event loop.
+ */
+final class RequestDispatch {
+    private static final Logger log = LoggerFactory.getLogger(RequestDispatch.class);
+
+    private final ApiTable apis;
+    private final RequestDecoder decoder;
+    private final ResponseEncoder encoder;
+    private final RequestMeters meters;
+    private final Clock clock;
+
+    RequestDispatch(ApiTable apis, ResponseEncoder encoder, RequestMeters meters, Clock clock) {
+        this.apis = apis;
+        this.meters = meters;
+        this.clock = clock;
+        this.decoder = new RequestDecoder((key, version) ->
+                apis.find(key).filter(entry -> entry.supports(version)).isPresent());
+        this.encoder = encoder;
+    }
+
+    DecodedRequest decode(ByteBuf frame) {
+        return decoder.decode(frame);
+    }
+
+    /**
+     * Calls the handler. When the exchange completes, immediately or later, {@code finished} runs on the event loop.
+     */
+    void handle(Exchange exchange, Executor eventLoop, Consumer<Exchange> finished) {
+        long beganNanos = clock.nowNanos();
+        invoke(exchange)
+                .onComplete(outcome -> eventLoop.execute(() -> {
+                    if (outcome.succeeded()) {
+                        finish(exchange, outcome.result());
+                    } else {
+                        fail(exchange, outcome.cause());
+                    }
+                    meters.answered(exchange.request().key().id, clock.nowNanos() - beganNanos, outcome.failed());
+                    finished.accept(exchange);
+                }));
+    }
+
+    /** Completes the exchange with an error, without calling a handler. */
+    void refuse(Exchange exchange, RequestDeniedException why) {
+        fail(exchange, why);
+    }
+
+    private void finish(Exchange exchange, ApiMessage answer) {
+        exchange.finish(answer);
+        Request request = exchange.request();
+        if (!request.unknownVersion()) {
+            apis.watch().answered(exchange, request.key(), request.body().data(), answer);
+        }
+    }
+
+    private Future<? extends ApiMessage> invoke(Exchange exchange) {
+        Request request = exchange.request();
+        if (request.unknownVersion()) {
+            return Future.succeededFuture(chooseAgain());
+        }
+        try {
+            exchange.askedOf(apis.access());
+            Optional<RequestDeniedException> obstacle = apis.watch().obstacle(request.key());
+            if (obstacle.isPresent()) {
+                return Future.failedFuture(obstacle.get());
+            }
+            return apis.find(request.key())
+                    .orElseThrow()
+                    .handle(exchange, request.body().data());
+        } catch (RuntimeException bug) {
+            return Future.failedFuture(bug);
+        }
+    }
+
+    /** Lists the supported ApiVersions versions for a client that sent an unsupported one (KIP-511). */
+    private ApiVersionsResponseData chooseAgain() {
+        ApiVersionsResponseData answer = new ApiVersionsResponseData().setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+        apis.find(ApiKeys.API_VERSIONS)
+                .ifPresent(entry -> answer.apiKeys()
+                        .add(new ApiVersion()
+                                .setApiKey(entry.key().id)
+                                .setMinVersion(entry.minVersion())
+                                .setMaxVersion(entry.maxVersion())));
+        return answer;
+    }
+
+    private void fail(Exchange exchange, Throwable cause) {
+        ApiException told;
+        if (cause instanceof RequestDeniedException refused) {
+            log.info("{}: {} was rejected: {}", exchange.clientAddress(), exchange.describe(), refused.getMessage());
+            told = refused.error().exception(refused.getMessage());
+        } else {
+            log.error("{}: {} failed", exchange.clientAddress(), exchange.describe(), cause);
+            told = new UnknownServerException(
+                    "The broker encountered an unexpected error. See the broker log for details.");
+        }
+        Optional<AbstractResponse> error = errorResponse(exchange, told);
+        if (error.isEmpty()) {
+            exchange.finishWithoutAnswer();
+            exchange.closeConnection("a request failed, and no error response can be sent");
+        } else {
+            finish(exchange, error.get().data());
+        }
+    }
+
+    /**
+     * Returns empty if no response is expected or Kafka's classes cannot build one. They assume requests from Kafka's
+     * own clients, which this one need not be.
+     */
+    private static Optional<AbstractResponse> errorResponse(Exchange exchange, ApiException told) {
+        try {
+            return Optional.ofNullable(exchange.request().body().getErrorResponse(0, told));
+        } catch (RuntimeException unexpected) {
+            log.warn(
+                    "{}: failed to build an error response for {}",
+                    exchange.clientAddress(),
+                    exchange.describe(),
+                    unexpected);
+            return Optional.empty();
+        }
+    }
+
+    /** Encodes the response, or returns empty if none is expected. */
+    Optional<EncodedResponse> encode(Exchange exchange, boolean lowOnMemory) {
+        Request request = exchange.request();
+        return exchange.answer()
+                .map(answer -> encoder.encode(
+                        request.key(), request.version(), request.header().correlationId(), answer, lowOnMemory));
+    }
+}

@@ -1,0 +1,96 @@
+package io.millrace.kafka.net;
+
+import io.millrace.kafka.net.memory.MemoryLanes;
+import io.millrace.kafka.net.memory.MemoryPool;
+import io.millrace.kafka.net.memory.RequestMemory;
+import io.millrace.kafka.protocol.EncodedResponse;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Writes the encoded responses of one connection, counts them until the client has read them, and notices a client that does not
+ * read. Confined to the connection's event loop.
+ */
+final class ResponseWriter {
+    /** While others wait for its memory, a client has this long to read a response, plus the time at the minimum rate. */
+    private static final long GRACE_MS = 3_000;
+
+    private static final long MIN_BYTES_PER_MS = 1_000;
+
+    private final SliceWriter slices;
+    private final ConnectionBudget budget;
+    private final ResponseAdmission admission;
+    private final RequestMemory requests;
+    private final Consumer<IOException> recordsLost;
+    private final Runnable unblocked;
+
+    /** How long other connections have waited since this client last finished reading a response. */
+    private long blockingMs;
+
+    /**
+     * Starts with nothing unsent.
+     *
+     * @param unblocked runs when the client has read a response, unless the connection still holds too much
+     */
+    ResponseWriter(
+            SliceWriter slices,
+            ConnectionBudget budget,
+            ResponseAdmission admission,
+            RequestMemory requests,
+            Consumer<IOException> recordsLost,
+            Runnable unblocked) {
+        this.slices = slices;
+        this.budget = budget;
+        this.admission = admission;
+        this.requests = requests;
+        this.recordsLost = recordsLost;
+        this.unblocked = unblocked;
+    }
+
+    /** Whether another response may be encoded. */
+    boolean mayWrite() {
+        return budget.mayAnswer() && admission.mayEncode();
+    }
+
+    /** Writes a response without flushing. Returns false, and releases the response, if its request must be repeated. */
+    @SuppressWarnings("FutureReturnValueIgnored") // addListener returns the promise itself.
+    boolean write(ChannelHandlerContext channel, Exchange exchange, EncodedResponse response) {
+        long sizeBytes = response.sizeBytes();
+        long memoryBytes = response.memoryBytes();
+        if (!admission.maySend(exchange, memoryBytes)) {
+            response.release();
+            return false;
+        }
+        MemoryPool pool = admission.sending(exchange, memoryBytes);
+        budget.sending(sizeBytes);
+        ChannelPromise done = channel.newPromise();
+        slices.write(channel, response, done, recordsLost);
+        done.addListener(ignored -> {
+            blockingMs = 0;
+            budget.sent(sizeBytes);
+            admission.sent(pool, memoryBytes);
+            if (mayWrite()) {
+                unblocked.run();
+            }
+        });
+        return true;
+    }
+
+    /** Returns the reason for closing the connection, if any. Called periodically while connections wait for memory. */
+    Optional<String> checkProgress() {
+        boolean holdsRequests =
+                !mayWrite() && budget.inFlightBytes() > MemoryLanes.SMALL_BYTES && requests.waiterCount() > 0;
+        if (!holdsRequests && !admission.blocksOthers()) {
+            return Optional.empty();
+        }
+        blockingMs += SlowClientMonitor.INTERVAL_MS;
+        return blockingMs <= GRACE_MS + budget.unsentBytes() / MIN_BYTES_PER_MS
+                ? Optional.empty()
+                : Optional.of("the client has not read " + budget.unsentBytes() + " bytes of responses in " + blockingMs
+                        + " ms, while other clients are waiting for memory ("
+                        + (holdsRequests ? "queued.max.request.bytes" : "queued.max.response.bytes") + ")");
+    }
+}

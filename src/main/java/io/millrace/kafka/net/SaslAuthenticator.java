@@ -1,0 +1,309 @@
+package io.millrace.kafka.net;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.millrace.kafka.api.RequestContext;
+import io.millrace.kafka.api.SaslExchange;
+import io.millrace.security.login.LoginExchange;
+import io.millrace.security.login.LoginStep;
+import io.millrace.security.login.Users;
+import io.netty.buffer.ByteBuf;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * SASL authentication through the SaslHandshake and SaslAuthenticate requests (KIP-43, KIP-152), including
+ * re-authentication on an open connection (KIP-368).
+ *
+ * <pre>
+ *   OPEN --handshake--> CHOSEN --messages--> IN --handshake--> CHOSEN …
+ *                  \--> BARE ----messages--> IN      (version 0: messages without headers)
+ * </pre>
+ */
+final class SaslAuthenticator extends ConnectionAuthenticator implements SaslExchange {
+    private static final Logger log = LoggerFactory.getLogger(SaslAuthenticator.class);
+    private static final List<Short> BEFORE_LOGIN =
+            List.of(ApiKeys.API_VERSIONS.id, ApiKeys.SASL_HANDSHAKE.id, ApiKeys.SASL_AUTHENTICATE.id);
+    private static final int MAX_REASON_LENGTH = 500;
+    private static final long RENEWAL_GAP_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final SaslPolicy policy;
+    private final Context context;
+    private State state = State.OPEN;
+    private String mechanism = "";
+    private @Nullable LoginExchange exchange;
+    /** The error sent to a client that will be rejected, kept until the client responds. */
+    private LoginStep.@Nullable Objection objection;
+    /** The users at the time when {@link #exchange} began. */
+    private Users asked = Users.NONE;
+    /** The users at the time when the session was last checked. */
+    private Users seen = Users.NONE;
+    /** The current session; null until the first successful authentication. */
+    private @Nullable Session session;
+
+    private enum State {
+        OPEN,
+        CHOSEN,
+        BARE,
+        IN
+    }
+
+    /**
+     * An authenticated session.
+     *
+     * @param basis the credential on which the session is based; see {@link SaslPolicy#basis}
+     * @param token the ID of the delegation token used instead of a password
+     * @param lifetimeMs 0 for no limit
+     */
+    private record Session(
+            String user, String mechanism, Optional<String> token, Object basis, long beganNanos, long lifetimeMs) {
+        boolean isOver(long nowNanos) {
+            return lifetimeMs > 0 && (nowNanos - beganNanos) / 1_000_000 >= lifetimeMs;
+        }
+    }
+
+    SaslAuthenticator(Peer peer, boolean encrypted, SaslPolicy policy, Context context) {
+        super(peer, encrypted);
+        this.policy = policy;
+        this.context = context;
+    }
+
+    @Override
+    SaslExchange dialog() {
+        return this;
+    }
+
+    @Override
+    boolean takesBareMessages() {
+        return state == State.BARE;
+    }
+
+    @Override
+    boolean isIn() {
+        return session != null;
+    }
+
+    @Override
+    boolean provedItself() {
+        return session != null && session.token().isEmpty();
+    }
+
+    @Override
+    Optional<String> complaint(ByteBuf frame) {
+        short api = frame.readableBytes() < 2 ? -1 : frame.getShort(frame.readerIndex());
+        Session now = session;
+        if (now == null) {
+            return BEFORE_LOGIN.contains(api)
+                    ? Optional.empty()
+                    : Optional.of("the client has not authenticated, but listener " + peer().listener()
+                            + " requires SASL authentication");
+        }
+        if (api == ApiKeys.SASL_HANDSHAKE.id || api == ApiKeys.SASL_AUTHENTICATE.id) {
+            return Optional.empty();
+        }
+        if (now.isOver(policy.nowNanos())) {
+            return Optional.of("the SASL session has expired, and the client did not re-authenticate");
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    Optional<String> lengthViolation(int length) {
+        return session == null && length > policy.maxMessageBytes()
+                ? Optional.of("a message of " + length + " bytes is too large before authentication")
+                : Optional.empty();
+    }
+
+    @Override
+    Optional<String> end() {
+        Session now = session;
+        Users current = policy.users();
+        if (now != null
+                && (now.token().isPresent() || !current.equals(seen))
+                && !now.basis().equals(policy.basis(now.user(), now.mechanism(), now.token()))) {
+            return Optional.of(
+                    now.token().isPresent()
+                            ? "the delegation token used for authentication is no longer valid"
+                            : "the user was deleted or the password was changed after authentication");
+        }
+        seen = current;
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isUnderWay() {
+        return state == State.CHOSEN;
+    }
+
+    @Override
+    public Future<SaslHandshakeResponseData> handshake(RequestContext request, SaslHandshakeRequestData wanted) {
+        SaslHandshakeResponseData answer = new SaslHandshakeResponseData();
+        List<String> mechanisms = policy.mechanisms(peer());
+        if (state != State.OPEN && !mayRenew()) {
+            return Future.succeededFuture(answer.setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
+        }
+        Session before = session;
+        boolean same = before == null || before.mechanism().equals(wanted.mechanism());
+        if (!mechanisms.contains(wanted.mechanism()) || !same) {
+            request.closeConnection("the client requested SASL mechanism " + Printable.of(wanted.mechanism())
+                    + ", but the enabled mechanisms are " + String.join(", ", mechanisms));
+            answer.setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code()).setMechanisms(mechanisms);
+            return later(answer, policy.failures().failed(peer().clientHost()));
+        }
+        mechanism = wanted.mechanism();
+        isCalled(request.clientId());
+        asked = policy.users();
+        exchange = policy.begin(mechanism);
+        objection = null;
+        state = request.apiVersion() == 0 ? State.BARE : State.CHOSEN;
+        return Future.succeededFuture(answer.setMechanisms(mechanisms));
+    }
+
+    private boolean mayRenew() {
+        Session now = session;
+        return state == State.IN
+                && now != null
+                && now.lifetimeMs() > 0
+                && policy.nowNanos() - now.beganNanos() > RENEWAL_GAP_NANOS;
+    }
+
+    @Override
+    public Future<SaslAuthenticateResponseData> authenticate(
+            RequestContext request, SaslAuthenticateRequestData message) {
+        SaslAuthenticateResponseData answer = new SaslAuthenticateResponseData();
+        if (state != State.CHOSEN) {
+            return Future.succeededFuture(answer.setErrorCode(Errors.ILLEGAL_SASL_STATE.code())
+                    .setErrorMessage("SaslAuthenticate request received after successful authentication"));
+        }
+        return step(message.authBytes()).compose(step -> {
+            if (step instanceof LoginStep.Challenge challenge) {
+                return Future.succeededFuture(
+                        answer.setAuthBytes(challenge.message().getBytes(UTF_8)));
+            }
+            if (step instanceof LoginStep.Objection now) {
+                return Future.succeededFuture(answer.setAuthBytes(now.message().getBytes(UTF_8)));
+            }
+            if (step instanceof LoginStep.Done done) {
+                return Future.succeededFuture(answer.setAuthBytes(done.message().getBytes(UTF_8))
+                        .setSessionLifetimeMs(session == null ? 0 : session.lifetimeMs()));
+            }
+            request.closeConnection("authentication failed");
+            answer.setErrorCode(Errors.SASL_AUTHENTICATION_FAILED.code())
+                    .setErrorMessage(
+                            objection != null
+                                    ? objection.message()
+                                    : "Authentication failed during authentication due to invalid credentials with SASL"
+                                            + " mechanism " + mechanism);
+            return later(answer, policy.failures().failed(peer().clientHost()));
+        });
+    }
+
+    @Override
+    Future<Optional<String>> answerBare(byte[] message) {
+        return step(message).compose(step -> {
+            if (step instanceof LoginStep.Refused) {
+                return later(Optional.empty(), policy.failures().failed(peer().clientHost()));
+            }
+            if (step instanceof LoginStep.Objection now) {
+                return Future.succeededFuture(Optional.of(now.message()));
+            }
+            return Future.succeededFuture(Optional.of(
+                    step instanceof LoginStep.Challenge challenge
+                            ? challenge.message()
+                            : ((LoginStep.Done) step).message()));
+        });
+    }
+
+    private Future<LoginStep> step(byte[] message) {
+        LoginExchange now = exchange;
+        if (now == null) {
+            return Future.failedFuture("no SASL handshake was started");
+        }
+        if (objection != null) {
+            return Future.succeededFuture(objection.refusal());
+        }
+        String text = new String(message, UTF_8);
+        return answer(now, text)
+                .compose(step -> step instanceof LoginStep.Later
+                        ? policy.news(mechanism).compose(told -> answer(now, text))
+                        : Future.succeededFuture(step))
+                .map(step -> step instanceof LoginStep.Later later ? later.otherwise() : step)
+                .map(this::settle);
+    }
+
+    private Future<LoginStep> answer(LoginExchange now, String message) {
+        return now.isSlow()
+                ? context.executeBlocking(() -> now.answer(message), false)
+                : Future.succeededFuture(now.answer(message));
+    }
+
+    /** Records the outcome if this step ends the exchange. */
+    private LoginStep settle(LoginStep step) {
+        Session before = session;
+        if (step instanceof LoginStep.Done done) {
+            if (before != null && !before.user().equals(done.user())) {
+                return refused(new LoginStep.Refused(
+                        done.user(), "re-authentication cannot change the user from " + Printable.of(before.user())));
+            }
+            if (done.token().isEmpty() && !policy.users().of(done.user()).equals(asked.of(done.user()))) {
+                return refused(
+                        new LoginStep.Refused(done.user(), "the user's credentials changed during authentication"));
+            }
+            session = new Session(
+                    done.user(),
+                    mechanism,
+                    done.token(),
+                    policy.basis(done.user(), mechanism, done.token()),
+                    policy.nowNanos(),
+                    policy.lifetimeMs(mechanism, done.lifetimeMs()));
+            state = State.IN;
+            exchange = null;
+            is(done.user(), done.groups());
+            tell(done.user(), done.groups(), mechanism, "");
+            policy.failures().succeeded(peer().clientHost());
+            log.debug("{}: authenticated as {} with {}", peer().clientAddress(), Printable.of(done.user()), mechanism);
+        } else if (step instanceof LoginStep.Refused refused) {
+            return refused(refused);
+        } else if (step instanceof LoginStep.Objection now) {
+            objection = now;
+            refused(now.refusal());
+        }
+        return step;
+    }
+
+    private LoginStep refused(LoginStep.Refused refused) {
+        log.warn(
+                "{}: authentication failed for '{}' with {} on listener {}: {}",
+                peer().clientAddress(),
+                Printable.of(refused.user()),
+                mechanism,
+                peer().listener(),
+                Printable.of(refused.reason(), MAX_REASON_LENGTH));
+        tell(refused.user(), Set.of(), mechanism, refused.reason());
+        return refused;
+    }
+
+    /** Delays a response to slow down password guessing. */
+    private <T> Future<T> later(T answer, int delayMs) {
+        if (delayMs == 0) {
+            return Future.succeededFuture(answer);
+        }
+        Promise<T> promise = Promise.promise();
+        context.owner().setTimer(delayMs, timer -> promise.complete(answer));
+        return promise.future();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The network layer: the Kafka server verticle, connections, response ordering and zero-copy writes. May depend on api,
+ * protocol and config.
+ */
+@NullMarked
+package io.millrace.kafka.net;
+
+import org.jspecify.annotations.NullMarked;

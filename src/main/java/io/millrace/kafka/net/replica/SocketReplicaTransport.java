@@ -1,0 +1,158 @@
+package io.millrace.kafka.net.replica;
+
+import io.millrace.common.Clock;
+import io.millrace.common.Invariants;
+import io.millrace.common.SocketErrorMessages;
+import io.millrace.kafka.protocol.FrameAssembler;
+import io.millrace.partition.replication.OutgoingMessage;
+import io.millrace.partition.replication.ReceivedMessage;
+import io.millrace.partition.replication.ReplicaTransport;
+import io.millrace.security.tls.SocketPurpose;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetClientOptions;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates over one TCP connection from each follower to each leader. The leader sends records directly from its
+ * files, and followers append them from the direct buffers in which they arrive.
+ *
+ * <p>Requests are confined to one context, and serving to another. A leader's address is looked up over the event bus
+ * for each connection, because it changes when the broker restarts.
+ */
+public final class SocketReplicaTransport implements ReplicaTransport {
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+    private static final long LOOK_MS = 250;
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final ByteBufAllocator allocator;
+    private final int nodeId;
+    private final ReplicaSocketOptions options;
+    private final Map<Integer, ReplicaLink> links = new HashMap<>();
+
+    /** The timer that checks the links for timeouts. It runs only while there are links. */
+    private @Nullable Long timerId;
+
+    private @Nullable NetClient client;
+    private Optional<ReplicaServer> door = Optional.empty();
+
+    /** Creates a broker's transport. No socket is opened until first use. */
+    public SocketReplicaTransport(Vertx vertx, Clock clock, int nodeId, ReplicaSocketOptions options) {
+        this(vertx, clock, PooledByteBufAllocator.DEFAULT, nodeId, options);
+    }
+
+    SocketReplicaTransport(
+            Vertx vertx, Clock clock, ByteBufAllocator allocator, int nodeId, ReplicaSocketOptions options) {
+        this.vertx = vertx;
+        this.clock = clock;
+        this.allocator = allocator;
+        this.nodeId = nodeId;
+        this.options = options;
+    }
+
+    // ---- as a follower
+
+    @Override
+    public Future<ReceivedMessage> request(int toNodeId, ByteBuffer request, long timeoutMs) {
+        ReplicaLink link = links.get(toNodeId);
+        if (link == null || link.ended()) {
+            link = new ReplicaLink(clock, allocator);
+            links.put(toNodeId, link);
+            connect(toNodeId, link);
+            lookAfterLinks();
+        }
+        return link.request(request, timeoutMs);
+    }
+
+    private void connect(int toNodeId, ReplicaLink link) {
+        ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
+        vertx.eventBus()
+                .<JsonObject>request(
+                        ReplicaServer.busAddress(toNodeId),
+                        new JsonObject(),
+                        new DeliveryOptions().setSendTimeout(CONNECT_TIMEOUT_MS))
+                .compose(reply -> open(reply.body(), context, link))
+                .onFailure(failure -> link.end(new IOException(
+                        "cannot connect to broker " + toNodeId + ": " + SocketErrorMessages.of(failure))));
+    }
+
+    private Future<?> open(JsonObject place, ContextInternal context, ReplicaLink link) {
+        ByteBuffer token = ByteBuffer.wrap(place.getBinary(ReplicaServer.TOKEN));
+        int port = place.getInteger(ReplicaServer.PORT);
+        String host = place.getString(ReplicaServer.HOST);
+        if (place.getBoolean(ReplicaServer.TLS, false)) {
+            options.sockets().ifPresent(sockets -> sockets.isSecured(host, port));
+        }
+        return client().connect(port, host)
+                .onSuccess(socket -> link.connected(
+                        FrameSocket.takeOver(
+                                socket, context, new FrameAssembler(allocator, options.maxReplyBytes()), link),
+                        token));
+    }
+
+    private NetClient client() {
+        if (client == null) {
+            NetClientOptions sockets =
+                    new NetClientOptions().setTcpNoDelay(true).setConnectTimeout(CONNECT_TIMEOUT_MS);
+            sockets.setTcpUserTimeout(SocketPurpose.BETWEEN_NODES.userTimeout());
+            client = vertx.createNetClient(sockets);
+        }
+        return client;
+    }
+
+    private void lookAfterLinks() {
+        if (timerId == null) {
+            timerId = vertx.setPeriodic(LOOK_MS, ignored -> {
+                links.values().forEach(ReplicaLink::onTime);
+                links.values().removeIf(ReplicaLink::ended);
+                stopLookingIfUnused();
+            });
+        }
+    }
+
+    private void stopLookingIfUnused() {
+        if (links.isEmpty() && timerId != null) {
+            vertx.cancelTimer(timerId);
+            timerId = null;
+        }
+    }
+
+    @Override
+    public void disconnect(int otherId) {
+        ReplicaLink link = links.remove(otherId);
+        if (link != null) {
+            link.end(new IOException("broker " + otherId + " left the cluster"));
+        }
+        stopLookingIfUnused();
+    }
+
+    // ---- as a leader
+
+    @Override
+    public Future<Void> serve(Function<ByteBuffer, Future<OutgoingMessage>> handler) {
+        Invariants.check(door.isEmpty(), "broker %d is already serving replica fetch requests", nodeId);
+        ReplicaServer opening = new ReplicaServer(vertx, allocator, nodeId, options, handler);
+        door = Optional.of(opening);
+        return opening.open();
+    }
+
+    @Override
+    public Future<Void> stop() {
+        Future<Void> closed = door.map(ReplicaServer::close).orElseGet(Future::succeededFuture);
+        door = Optional.empty();
+        return closed;
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The Kafka wire protocol, built on the generated messages of kafka-clients: framing, headers and encoding. May depend
+ * on record.
+ */
+@NullMarked
+package io.millrace.kafka.protocol;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,156 @@
+package io.millrace.log;
+
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks corruption in a log. A reader that encounters corrupt bytes has them verified here, once. The owner truncates
+ * the log at that point if other replicas have the records.
+ *
+ * <p>Thread-safe because the first corruption is a single atomic reference. A finding counts only if the log was not
+ * truncated during the read, because a slow reader then sees bytes change in a healthy log.
+ */
+public final class CorruptionTracker {
+    private static final Logger LOG = LoggerFactory.getLogger(CorruptionTracker.class);
+
+    private final LogState state;
+    private final AtomicReference<@Nullable Found> first = new AtomicReference<>();
+
+    /** Whether a read has failed since the owner last checked the files. */
+    private volatile boolean filesInDoubt;
+
+    record Found(LogSegment segment, LogCorruption damage) {
+        boolean isBefore(LogPosition end) {
+            return segment.baseOffset() < end.segmentBaseOffset()
+                    || (segment.baseOffset() == end.segmentBaseOffset() && damage.position() < end.position());
+        }
+    }
+
+    CorruptionTracker(LogState state) {
+        this.state = state;
+    }
+
+    /** Returns the first known corruption in the log, until it is truncated or deleted. Any thread. */
+    public Optional<LogCorruption> first() {
+        return found().map(Found::damage);
+    }
+
+    /** As {@link #first}, together with its segment. */
+    Optional<Found> found() {
+        Found found = first.get();
+        return found != null && isPresent(found) ? Optional.of(found) : Optional.empty();
+    }
+
+    private boolean isPresent(Found found) {
+        return state.segments().contains(found.segment())
+                && found.damage().position() < found.segment().records().sizeBytes();
+    }
+
+    /**
+     * Scans a segment with suspected corruption from its start. May block on disk I/O. The caller holds a reference to
+     * the segment file.
+     *
+     * @return the first corruption in the segment, or empty if it is intact
+     */
+    Optional<LogCorruption> confirm(LogSegment segment) throws IOException {
+        Optional<Found> known = found();
+        if (known.isPresent() && known.get().segment() == segment) {
+            return known.map(Found::damage);
+        }
+        long truncations = state.truncations();
+        LogPosition end = state.logEnd();
+        int limit = segment.baseOffset() == end.segmentBaseOffset()
+                ? end.position()
+                : segment.records().sizeBytes();
+        LogCorruption logCorruption = new SegmentVerifier(state, segment, limit).check(0, 0, limit);
+        if (logCorruption == null
+                || truncations != state.truncations()
+                || !state.segments().contains(segment)) {
+            return Optional.empty();
+        }
+        note(new Found(segment, logCorruption), truncations);
+        return Optional.of(logCorruption);
+    }
+
+    /** Records a failed read, so that the owner checks whether the files still exist. */
+    void doubtFiles() {
+        filesInDoubt = true;
+    }
+
+    /** Returns whether a read has failed since the files were last checked. */
+    public boolean filesAreInDoubt() {
+        return filesInDoubt;
+    }
+
+    /**
+     * Checks that each segment file exists and has at least the expected length; otherwise the whole segment counts as
+     * corrupt. Queries one file length per segment and reads no data. Segments that were verified long ago are verified
+     * again by their next reader. Called by the owner, which alone renames and truncates the files.
+     */
+    public void lookForFiles() throws IOException {
+        state.failIfClosed();
+        filesInDoubt = false;
+        LogSegment active = state.segments().active();
+        for (LogSegment segment : state.segments().list()) {
+            Optional<String> fault = fault(segment.records());
+            if (fault.isPresent()) {
+                LogCorruption logCorruption =
+                        new LogCorruption(segment.records().path(), 0, segment.baseOffset(), fault.get());
+                if (first().filter(known -> known.offset() <= logCorruption.offset())
+                        .isEmpty()) {
+                    note(new Found(segment, logCorruption), state.truncations());
+                }
+                return; // Later segments are truncated with it.
+            }
+            if (segment != active) {
+                segment.age(state.nowMs());
+            }
+        }
+    }
+
+    /**
+     * Starts a scrub of the log. Any thread.
+     *
+     * @param all whether to include bytes that were already verified or were written by this process
+     */
+    public LogScrub scrub(boolean all) {
+        return new LogScrub(state, this, all);
+    }
+
+    private static Optional<String> fault(SegmentFile records) throws IOException {
+        try {
+            long present = Files.size(records.path());
+            return present < records.sizeBytes()
+                    ? Optional.of("the file has " + present + " bytes, expected " + records.sizeBytes())
+                    : Optional.empty();
+        } catch (NoSuchFileException gone) {
+            return Optional.of("the file is missing");
+        }
+    }
+
+    /** Discards corruption found beyond the new log end after a truncation. Owner only. */
+    void forgetFrom(LogPosition end) {
+        first.updateAndGet(found -> found != null && !found.isBefore(end) ? null : found);
+    }
+
+    private void note(Found found, long truncations) {
+        LOG.error("{}: {}", state.topicPartition(), found.damage().sentence());
+        first.updateAndGet(known -> known != null
+                        && isPresent(known)
+                        && known.damage().offset() <= found.damage().offset()
+                ? known
+                : found);
+        if (truncations != state.truncations()) {
+            first.compareAndSet(
+                    found, null); // Raced with a truncation. If the corruption remains, it will be found again.
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.millrace.log;
+
+import io.millrace.common.EpochEnd;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.file.CheckpointFile;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.FsyncFailureGuard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The leader epochs of a log and their start offsets, stored in the {@code leader-epoch-checkpoint} file.
+ *
+ * <p>Modified by the partition's owner. Any thread may read, because each change publishes a new immutable array.
+ * Epochs and start offsets both increase.
+ */
+public final class LeaderEpochCache {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderEpochCache.class);
+
+    public static final String FILE_NAME = "leader-epoch-checkpoint";
+
+    private record Entry(int leaderEpoch, long startOffset) {}
+
+    private final Path file;
+    private volatile Entry[] entries;
+    private volatile boolean forced = true;
+    private final FsyncFailureGuard content = new FsyncFailureGuard();
+
+    private LeaderEpochCache(Path file, Entry[] entries) {
+        this.file = file;
+        this.entries = entries;
+    }
+
+    /** Reads {@code file}, which may be missing. Throws {@code CheckpointFile.Damaged} if it is corrupt. */
+    static LeaderEpochCache load(Path file) throws IOException {
+        List<String> lines = CheckpointFile.readLines(file);
+        Entry[] entries = new Entry[lines.size()];
+        for (int index = 0; index < entries.length; index++) {
+            entries[index] = parse(file, lines.get(index));
+            if (index > 0
+                    && (entries[index].leaderEpoch <= entries[index - 1].leaderEpoch
+                            || entries[index].startOffset < entries[index - 1].startOffset)) {
+                throw new CheckpointFile.Damaged(file + ": '" + lines.get(index) + "' is out of order");
+            }
+        }
+        return new LeaderEpochCache(file, entries);
+    }
+
+    private static Entry parse(Path file, String line) throws CheckpointFile.Damaged {
+        int space = line.indexOf(' ');
+        try {
+            Entry entry = new Entry(
+                    Integer.parseInt(line, 0, Math.max(space, 0), 10),
+                    Long.parseLong(line, space + 1, line.length(), 10));
+            if (entry.leaderEpoch >= 0 && entry.startOffset >= 0) {
+                return entry;
+            }
+        } catch (NumberFormatException notNumbers) {
+            // Reported below, like invalid numbers.
+        }
+        throw new CheckpointFile.Damaged(file + ": '" + line + "' is not a leader epoch and an offset");
+    }
+
+    /** Creates an empty cache regardless of the file's content. The file is replaced on the next change. */
+    static LeaderEpochCache empty(Path file) {
+        return new LeaderEpochCache(file, new Entry[0]);
+    }
+
+    /**
+     * Records that an epoch starts at {@code startOffset}, removing conflicting entries. Writes the file if the entry
+     * is new.
+     */
+    void assign(int leaderEpoch, long startOffset) throws IOException {
+        if (leaderEpoch < 0) {
+            return; // The records predate leader epochs.
+        }
+        Entry[] now = entries;
+        if (now.length > 0
+                && now[now.length - 1].leaderEpoch == leaderEpoch
+                && now[now.length - 1].startOffset <= startOffset) {
+            return;
+        }
+        int kept = now.length;
+        while (kept > 0 && (now[kept - 1].leaderEpoch >= leaderEpoch || now[kept - 1].startOffset >= startOffset)) {
+            kept--;
+        }
+        Entry[] next = Arrays.copyOf(now, kept + 1);
+        next[kept] = new Entry(leaderEpoch, startOffset);
+        replace(next);
+    }
+
+    private void replace(Entry[] next) throws IOException {
+        List<String> lines = new ArrayList<>(next.length);
+        for (Entry entry : next) {
+            lines.add(entry.leaderEpoch + " " + entry.startOffset);
+        }
+        // A broker that becomes leader of thousands of partitions cannot fsync each file here. A flush does so before
+        // the entry is relied on.
+        CheckpointFile.writeLines(file, lines, FileReplacement.Durability.LATER);
+        entries = next;
+        forced = false; // Set after the write, or a concurrent fsync of the old file would count for this one.
+    }
+
+    /** Fsyncs the file if it has changed since the last fsync. Any thread. */
+    void force(FileOpener opener) throws IOException {
+        if (!forced) {
+            forced = true;
+            try {
+                content.force(opener, file);
+                FileReplacement.force(
+                        Objects.requireNonNull(file.toAbsolutePath().getParent()));
+            } catch (IOException notOnDisk) {
+                forced = false;
+                throw notOnDisk;
+            }
+        }
+    }
+
+    /** Rewrites the file after a failed fsync. */
+    void restore() {
+        content.restore(() -> replace(entries));
+    }
+
+    /** Any thread. */
+    OptionalInt latestEpoch() {
+        Entry[] now = entries;
+        return now.length == 0 ? OptionalInt.empty() : OptionalInt.of(now[now.length - 1].leaderEpoch);
+    }
+
+    /** Any thread. */
+    OptionalInt epochOf(long offset) {
+        Entry[] now = entries;
+        for (int index = now.length - 1; index >= 0; index--) {
+            if (now[index].startOffset <= offset) {
+                return OptionalInt.of(now[index].leaderEpoch);
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    /**
+     * Returns the expected epoch if a batch's epoch contradicts this cache, otherwise empty. A batch without an epoch,
+     * as written by older Kafka versions, never contradicts it. Any thread.
+     */
+    OptionalInt dueInsteadOf(RecordBatch batch) {
+        OptionalInt due = epochOf(batch.baseOffset());
+        boolean agrees = due.isEmpty()
+                || batch.leaderEpoch() == RecordBatch.NO_LEADER_EPOCH
+                || batch.leaderEpoch() == due.getAsInt();
+        return agrees ? OptionalInt.empty() : due;
+    }
+
+    /**
+     * Returns the end offset of the largest epoch at or below {@code leaderEpoch}. Any thread.
+     *
+     * @return empty if {@code leaderEpoch} is above all known epochs; if it is below all of them, that epoch with the
+     *     start offset of the first known one
+     */
+    Optional<EpochEnd> endOffsetFor(int leaderEpoch, long logEndOffset) {
+        Entry[] now = entries;
+        int higher = 0;
+        while (higher < now.length && now[higher].leaderEpoch <= leaderEpoch) {
+            higher++;
+        }
+        if (higher == now.length) {
+            boolean isLatest = higher > 0 && now[higher - 1].leaderEpoch == leaderEpoch;
+            return isLatest ? Optional.of(new EpochEnd(leaderEpoch, logEndOffset)) : Optional.empty();
+        }
+        int epoch = higher == 0 ? leaderEpoch : now[higher - 1].leaderEpoch;
+        return Optional.of(new EpochEnd(epoch, now[higher].startOffset));
+    }
+
+    /** Removes the epochs that start at or after {@code offsetExclusive}. */
+    void truncateFromEnd(long offsetExclusive) throws IOException {
+        Entry[] now = entries;
+        int kept = now.length;
+        while (kept > 0 && now[kept - 1].startOffset >= offsetExclusive) {
+            kept--;
+        }
+        if (kept < now.length) {
+            replace(Arrays.copyOf(now, kept));
+        }
+    }
+
+    /** Removes the epochs that end at or before {@code startOffset}. The epoch that contains it then starts there. */
+    void truncateFromStart(long startOffset) throws IOException {
+        Entry[] now = entries;
+        int covering = now.length - 1;
+        while (covering >= 0 && now[covering].startOffset > startOffset) {
+            covering--;
+        }
+        if (covering < 0 || (covering == 0 && now[0].startOffset == startOffset)) {
+            return;
+        }
+        Entry[] next = Arrays.copyOfRange(now, covering, now.length);
+        next[0] = new Entry(next[0].leaderEpoch, startOffset);
+        try {
+            replace(next);
+        } catch (IOException full) { // The file keeps obsolete entries until it is rewritten or truncated at startup.
+            LOG.debug("{} still contains the leader epochs of deleted records", file, full);
+            entries = next;
+        }
+    }
+
+    void clear() throws IOException {
+        if (entries.length > 0) {
+            replace(new Entry[0]);
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.millrace.log;
+
+import io.millrace.common.AbortedTransaction;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.record.Compression;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchValidator;
+import io.millrace.log.record.RecordReader;
+import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.producer.CompletedTransaction;
+import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.producer.ProducerVerdict;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.RollPolicy;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends batches to a log: validates them, assigns offsets and the leader epoch, rolls, writes, and updates the
+ * in-memory state.
+ *
+ * <p>Owned by the partition's context. An append is atomic: the log end advances last, and the remains of a failed
+ * append are cleared before the next one writes.
+ */
+final class LogAppender {
+    private final LogState state;
+    private final LogReader reader;
+    private final LogRoller roller;
+    private final LogTruncation truncation;
+    private final RecordBatchValidator validator = new RecordBatchValidator();
+    private final RecordBatch batch = new RecordBatch();
+    private RecordBatchValidator.Rules rules;
+    /** Whether the indexes, epoch cache or producer state may include batches from a failed append. */
+    private boolean aheadOfLog;
+
+    /** Results of the pass over the batches; valid until the next append. */
+    private long nextOffset;
+
+    private long maxTimestampMs;
+    /** Whether the leader's log has offset gaps from compaction. */
+    private boolean skipsOffsets;
+
+    LogAppender(LogState state, LogReader reader, LogRoller roller, LogTruncation truncation) {
+        this.state = state;
+        this.reader = reader;
+        this.roller = roller;
+        this.truncation = truncation;
+        this.rules = rulesOf(state.config());
+    }
+
+    void onConfigChange() {
+        rules = rulesOf(state.config());
+    }
+
+    private static RecordBatchValidator.Rules rulesOf(TopicConfig config) {
+        return new RecordBatchValidator.Rules(
+                config.maxMessageBytes(),
+                config.cleanupCompact(),
+                config.logAppendTime(),
+                config.timestampBeforeMaxMs(),
+                config.timestampAfterMaxMs(),
+                Compression.ofConfig(config.compressionType()),
+                config.compressionLevel(),
+                Math.min(config.maxDecompressedMessageBytes(), RecordReader.MAX_RECORD_BYTES));
+    }
+
+    AppendOutcome append(ByteBuffer batches, int leaderEpoch, AppendOrigin origin) throws IOException {
+        state.failIfClosed();
+        ProducerStateManager producers = state.producers();
+        if (aheadOfLog
+                || producers.needsReload()
+                || producers.endOffset() != state.logEnd().offset()) {
+            truncation.resetToLogEnd();
+            aheadOfLog = false;
+        }
+        long nowMs = state.nowMs();
+        Outcome<ByteBuffer> checked = switch (origin) {
+            case CLIENT, VERIFIED_CLIENT -> validator.validateClient(batches, rules, nowMs);
+            case COORDINATOR, BUMPED_MARKER -> validator.validateCoordinator(batches, rules, nowMs);
+            case REPLICATION -> validator.validateReplicated(batches);
+        };
+        if (checked instanceof Outcome.Refused<ByteBuffer> refused) {
+            return refuse(refused.refusal());
+        }
+        ByteBuffer bytes = ((Outcome.Done<ByteBuffer>) checked).value();
+        try {
+            AppendOutcome early = admit(bytes, leaderEpoch, origin);
+            if (early != null) {
+                return early;
+            }
+        } catch (CorruptRecordException corrupt) {
+            return refuse(
+                    OperationError.Reason.CORRUPT_MESSAGE,
+                    "A batch for " + state.topicPartition() + " is corrupt: " + corrupt.getMessage());
+        }
+        long firstOffset = batch.wrap(bytes, bytes.position()).baseOffset();
+        if (RollPolicy.due(
+                state.segments().active(), state.config(), bytes.remaining(), nextOffset - 1, maxTimestampMs, nowMs)) {
+            roller.roll(firstOffset, nextOffset - 1);
+        }
+        if (!RollPolicy.fits(state.segments().active(), nextOffset - 1)) {
+            return refuse(
+                    OperationError.Reason.INVALID_RECORD,
+                    "The batches span more than 2^31 offsets. Send them separately.");
+        }
+        if (skipsOffsets) {
+            state.gaps().expect();
+        }
+        write(bytes);
+        return new AppendOutcome.Appended(
+                firstOffset,
+                origin != AppendOrigin.REPLICATION && rules.logAppendTime() ? nowMs : RecordBatch.NO_TIMESTAMP,
+                state.logStartOffset(),
+                state.logEnd());
+    }
+
+    /**
+     * Checks each batch against the producer state and assigns offsets and the epoch. Returns null if all may be
+     * appended.
+     */
+    private @Nullable AppendOutcome admit(ByteBuffer bytes, int leaderEpoch, AppendOrigin origin)
+            throws CorruptRecordException, IOException {
+        nextOffset = state.logEnd().offset();
+        maxTimestampMs = RecordBatch.NO_TIMESTAMP;
+        skipsOffsets = false;
+        if (!bytes.hasRemaining()) {
+            return refuse(
+                    OperationError.Reason.INVALID_RECORD, "Nothing to append: the data contains no complete batch.");
+        }
+        if (bytes.remaining() > state.config().segmentBytes()) {
+            return refuse(
+                    OperationError.Reason.RECORD_LIST_TOO_LARGE,
+                    "An append of " + bytes.remaining() + " bytes to " + state.topicPartition()
+                            + " exceeds segment.bytes=" + state.config().segmentBytes() + ".");
+        }
+        for (int at = bytes.position(); at < bytes.limit(); at += batch.sizeBytes()) {
+            batch.wrap(bytes, at);
+            AppendOutcome early = origin == AppendOrigin.REPLICATION ? follow(leaderEpoch) : lead(leaderEpoch, origin);
+            if (early != null) {
+                return early;
+            }
+            nextOffset = batch.nextOffset();
+            maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestampMs());
+        }
+        return null;
+    }
+
+    /**
+     * A deposed leader may have truncated and refilled its log while a response was being sent. The response then holds
+     * newer records that do not continue this log.
+     */
+    private @Nullable AppendOutcome follow(int leaderEpoch) {
+        if (batch.leaderEpoch() > leaderEpoch) {
+            return refuse(
+                    OperationError.Reason.CORRUPT_MESSAGE,
+                    "A replicated batch at offset " + batch.baseOffset() + " has leader epoch " + batch.leaderEpoch()
+                            + ", so it cannot come from the leader in epoch " + leaderEpoch + " of "
+                            + state.topicPartition() + ".");
+        }
+        if (batch.baseOffset() >= nextOffset) {
+            skipsOffsets |= batch.baseOffset() > nextOffset;
+            return null;
+        }
+        return refuse(
+                OperationError.Reason.OFFSET_OUT_OF_RANGE,
+                "A replicated batch at offset " + batch.baseOffset() + " is below the log end offset " + nextOffset
+                        + " of " + state.topicPartition() + ".");
+    }
+
+    private @Nullable AppendOutcome lead(int leaderEpoch, AppendOrigin origin)
+            throws CorruptRecordException, IOException {
+        ProducerVerdict verdict = state.producers().check(batch, origin);
+        if (verdict instanceof ProducerVerdict.Duplicate duplicate) {
+            return new AppendOutcome.Duplicate(
+                    duplicate.baseOffset(),
+                    duplicate.lastOffset(),
+                    rules.logAppendTime() ? duplicate.timestampMs() : RecordBatch.NO_TIMESTAMP,
+                    state.logStartOffset());
+        }
+        if (verdict instanceof ProducerVerdict.Forgotten forgotten) {
+            return new AppendOutcome.Forgotten(forgotten.beforeOffset(), state.logStartOffset());
+        }
+        if (verdict instanceof ProducerVerdict.RepeatedMarker) {
+            long last = nextOffset - 1; // The marker's offset is unknown, but it is committed once the whole log is.
+            return new AppendOutcome.Duplicate(last, last, RecordBatch.NO_TIMESTAMP, state.logStartOffset());
+        }
+        if (verdict instanceof ProducerVerdict.Refused refused) {
+            return refuse(refused.refusal());
+        }
+        batch.baseOffset(nextOffset);
+        batch.leaderEpoch(leaderEpoch);
+        return null;
+    }
+
+    private void write(ByteBuffer bytes) throws IOException {
+        LogSegment active = state.segments().active();
+        int position = active.records().sizeBytes();
+        int from = bytes.position();
+        int sizeBytes = bytes.remaining();
+        try {
+            active.records().write(bytes);
+            aheadOfLog = true;
+            for (int at = from; at < from + sizeBytes; at += batch.sizeBytes()) {
+                note(active, batch.wrap(bytes, at), position + at - from);
+            }
+        } catch (CorruptRecordException corrupt) {
+            active.records().reject(corrupt);
+            throw new IOException("A control batch for " + state.topicPartition() + " is corrupt", corrupt);
+        } catch (IOException | RuntimeException failed) {
+            active.records().reject(failed);
+            throw failed;
+        }
+        active.records().accept(sizeBytes);
+        state.hotTail()
+                .onAppend(
+                        state.logEnd().offset(),
+                        sizeBytes,
+                        state.environment().clock().monotonicMs());
+        state.producers().endOffset(nextOffset);
+        state.advanceLogEnd(new LogPosition(nextOffset, active.baseOffset(), position + sizeBytes));
+        aheadOfLog = false;
+        state.refreshFirstUnstable(reader);
+    }
+
+    private void note(LogSegment active, RecordBatch written, int position) throws IOException, CorruptRecordException {
+        state.epochs().assign(written.leaderEpoch(), written.baseOffset());
+        Optional<CompletedTransaction> completed = state.producers().append(written);
+        if (completed.isPresent() && completed.get().aborted()) {
+            CompletedTransaction aborted = completed.get();
+            active.indexes()
+                    .transactions()
+                    .append(new AbortedTransaction(
+                            aborted.producerId(),
+                            aborted.firstOffset(),
+                            aborted.lastOffset(),
+                            state.producers().lastStableOffset(aborted)));
+        }
+        active.note(written, position);
+    }
+
+    private AppendOutcome refuse(OperationError.Reason reason, String message) {
+        return refuse(new OperationError(reason, message));
+    }
+
+    private AppendOutcome refuse(OperationError operationError) {
+        return new AppendOutcome.Refused(operationError, state.logStartOffset());
+    }
+}

@@ -1,0 +1,69 @@
+package io.millrace.log;
+
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.segment.LogSegment;
+import java.io.IOException;
+
+/**
+ * The components of a log, which all operate on the same files. Immutable; the components have the same owner as the
+ * {@link PartitionLog}.
+ */
+public record LogComponents(
+        LogState state,
+        LogReader reader,
+        AbortedTransactions aborted,
+        LogLookup lookup,
+        LogAppender appender,
+        LogFlusher flusher,
+        LogRoller roller,
+        LogTruncation truncation,
+        LogTrimmer trimmer,
+        SegmentSwap swap) {
+    static LogComponents of(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
+        LogState state = new LogState(loaded, config, environment);
+        LogReader reader = new LogReader(state);
+        AbortedTransactions aborted = new AbortedTransactions(state);
+        LogRoller roller = new LogRoller(state);
+        LogTruncation truncation = new LogTruncation(state, reader);
+        state.refreshFirstUnstable(reader);
+        return new LogComponents(
+                state,
+                reader,
+                aborted,
+                new LogLookup(state, aborted),
+                new LogAppender(state, reader, roller, truncation),
+                new LogFlusher(state),
+                roller,
+                truncation,
+                new LogTrimmer(state, reader, roller),
+                new SegmentSwap(state));
+    }
+
+    /** Persists everything that the next startup needs to skip recovery, and closes the files. */
+    void close() throws IOException {
+        if (state.isClosed()) {
+            return;
+        }
+        try {
+            FlushTicket ticket = flusher.prepare();
+            ticket.force();
+            flusher.onFlushed(ticket);
+            LogSegment active = state.segments().active();
+            active.records().trimForGood(); // Must precede the clean-shutdown marker, which implies valid file lengths.
+            active.seal();
+            state.takeProducerSnapshot();
+        } finally {
+            abandon();
+        }
+    }
+
+    /** Closes the files without flushing. Slices held by readers stay valid. */
+    void abandon() throws IOException {
+        state.close();
+        flusher.space().release();
+        state.producers().forgetProducers();
+        for (LogSegment segment : state.segments().list()) {
+            segment.close();
+        }
+    }
+}

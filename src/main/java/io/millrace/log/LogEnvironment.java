@@ -1,0 +1,62 @@
+package io.millrace.log;
+
+import io.millrace.common.Clock;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.log.file.DeletionQueue;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.OpenFiles;
+import io.millrace.log.file.PreallocationBudget;
+import io.millrace.log.producer.ProducerMemory;
+import io.millrace.log.producer.ProducerStateManager;
+import java.nio.file.Path;
+
+/**
+ * The resources shared by all logs of a broker. Immutable.
+ *
+ * @param files opens and closes segment files
+ * @param partitionHeap is charged for sealed segments, which the metadata does not count
+ * @param deletions queues renamed files for delayed deletion
+ * @param backlog counts the flushed bytes that are not checkpointed yet
+ * @param checkpoints writes checkpoints early when they would otherwise be ahead of a log
+ */
+public record LogEnvironment(
+        Clock clock,
+        OpenFiles files,
+        PreallocationBudget preallocation,
+        ProducerMemory producerMemory,
+        HeapAccount partitionHeap,
+        DeletionQueue deletions,
+        RecoveryBacklog backlog,
+        Checkpoints checkpoints,
+        int producerIdExpirationMs) {
+    /** Creates the environment of a starting broker, with no pending deletions or checkpoints. */
+    public static LogEnvironment create(Clock clock, FileOpener opener, int producerIdExpirationMs, HeapBudget heap) {
+        return new LogEnvironment(
+                clock,
+                OpenFiles.withinProcessLimit(opener),
+                new PreallocationBudget(),
+                new ProducerMemory(heap.account(HeapUse.PRODUCERS)),
+                heap.account(HeapUse.PARTITIONS),
+                new DeletionQueue(clock),
+                new RecoveryBacklog(),
+                new Checkpoints(),
+                producerIdExpirationMs);
+    }
+
+    /** Creates an environment with the default heap limits. */
+    public static LogEnvironment create(Clock clock, FileOpener opener, int producerIdExpirationMs) {
+        return create(clock, opener, producerIdExpirationMs, HeapBudget.ofThisJvm());
+    }
+
+    /** An empty producer state for a log. */
+    ProducerStateManager newProducers(TopicPartition partition, Path directory) {
+        return new ProducerStateManager(partition, directory, producerIdExpirationMs, producerMemory);
+    }
+
+    public FileOpener opener() {
+        return files.opener();
+    }
+}

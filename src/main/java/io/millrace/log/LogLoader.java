@@ -1,0 +1,268 @@
+package io.millrace.log;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.file.CheckpointFile;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.OffsetGapMarker;
+import io.millrace.log.file.PartitionMetadataFile;
+import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.segment.BatchCursor;
+import io.millrace.log.segment.LeftoverFiles;
+import io.millrace.log.segment.LegacySegmentConverter;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.LogSegments;
+import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.segment.SegmentIndexes;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Loads a partition directory: resolves interrupted operations, finds the segments, recovers after an unclean shutdown,
+ * and brings the indexes, leader epochs and producer state up to the log end.
+ *
+ * <p>Confined to one worker, which loads logs sequentially. Its buffer is the only large allocation of a load.
+ */
+public final class LogLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
+
+    private final LogEnvironment environment;
+    private final ByteBuffer window = ByteBuffer.allocateDirect(BatchCursor.SCAN_WINDOW_BYTES);
+
+    public LogLoader(LogEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /**
+     * The checkpointed state of a log. Immutable.
+     *
+     * @param recoveryPoint everything before this offset is durable
+     * @param logStartOffset the first readable offset
+     * @param clean whether the broker shut down cleanly, so that no data needs validation
+     * @param compacted whether any part of the log was compacted, regardless of the current config
+     */
+    public record Checkpoints(long recoveryPoint, long logStartOffset, boolean clean, boolean compacted) {}
+
+    public PartitionLog load(TopicPartition topicPartition, Path directory, TopicConfig config, Checkpoints checkpoints)
+            throws IOException {
+        OptionalLong lost = Files.exists(directory) ? new LeftoverFiles(directory).settle() : OptionalLong.empty();
+        TopicId topicId = PartitionMetadataFile.read(directory).orElse(TopicId.ZERO);
+        LeaderEpochCache epochs = loadEpochs(topicPartition, directory, checkpoints.clean());
+        boolean epochsKnown = epochs.latestEpoch().isPresent();
+        if (Files.exists(directory)) {
+            new LegacySegmentConverter(topicPartition, directory, epochs::epochOf).upgrade();
+        }
+        List<LogSegment> segments = openSegments(directory, config);
+        boolean mayHaveGaps = mayHaveGaps(directory, config, checkpoints, segments);
+        OptionalLong hole = mayHaveGaps ? lost : hole(checkpoints, segments);
+        BroughtUp broughtUp = bringUp(topicPartition, directory, config, checkpoints, epochs, segments, !mayHaveGaps);
+        long end = broughtUp.end();
+        boolean cut = broughtUp.damaged() || end < checkpoints.recoveryPoint();
+        long start = Math.max(checkpoints.logStartOffset(), segments.get(0).baseOffset());
+        if (end < start) {
+            LOG.warn(
+                    "{}: the log end offset {} is below the log start offset {}; deleting the remaining segments"
+                            + " and continuing at offset {}",
+                    topicPartition,
+                    end,
+                    start,
+                    start);
+            restart(directory, config, segments, start);
+            end = start;
+        }
+        if (!epochsKnown) {
+            LeaderEpochRebuilder.fill(epochs, segments, end);
+        }
+        epochs.truncateFromEnd(end);
+        epochs.truncateFromStart(start);
+        ProducerStateManager producers = environment.newProducers(topicPartition, directory);
+        producers
+                .snapshots()
+                .deleteStrays(segments.stream().map(LogSegment::baseOffset).toList());
+        try {
+            LogRebuild.producers(
+                    producers, segments, start, end, environment.clock().nowMs(), window);
+        } catch (IOException | RuntimeException failed) {
+            producers.forgetProducers();
+            throw failed;
+        }
+        LogSegment active = segments.get(segments.size() - 1);
+        LoadedLog loaded = new LoadedLog(
+                topicPartition,
+                topicId,
+                directory,
+                new LogSegments(segments),
+                epochs,
+                producers,
+                start,
+                new LogPosition(end, active.baseOffset(), active.records().sizeBytes()),
+                hole.isPresent() || !cut ? hole : OptionalLong.of(end));
+        return new PartitionLog(loaded, config, environment);
+    }
+
+    /** Creates a new, empty log in its own directory. Reads nothing. */
+    public static PartitionLog create(
+            LogEnvironment environment,
+            TopicPartition topicPartition,
+            TopicId topicId,
+            Path directory,
+            TopicConfig config)
+            throws IOException {
+        LogFiles.makeDirectory(directory);
+        PartitionMetadataFile.write(directory, topicId);
+        long nowMs = environment.clock().nowMs();
+        LogSegment active = LogRoller.create(environment, directory, 0, config, nowMs);
+        LoadedLog fresh = new LoadedLog(
+                topicPartition,
+                topicId,
+                directory,
+                new LogSegments(List.of(active)),
+                LeaderEpochCache.load(directory.resolve(LeaderEpochCache.FILE_NAME)),
+                environment.newProducers(topicPartition, directory),
+                0,
+                new LogPosition(0, 0, 0),
+                OptionalLong.empty());
+        return new PartitionLog(fresh, config, environment);
+    }
+
+    /** Persists a positive result, because the gaps remain after compaction is disabled. */
+    private static boolean mayHaveGaps(
+            Path directory, TopicConfig config, Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
+        OffsetGapMarker gaps = new OffsetGapMarker(directory);
+        if ((config.cleanupCompact() || checkpoints.compacted()) && segments.size() > 1) {
+            gaps.expect();
+        }
+        return gaps.known() || config.cleanupCompact() || checkpoints.compacted();
+    }
+
+    /**
+     * Returns the first missing offset before the range that recovery validates, in a log that is not compacted. A log
+     * that begins after the start offset checkpointed by a clean shutdown has lost data. After a crash, retention may
+     * have advanced the start since the checkpoint.
+     */
+    private OptionalLong hole(Checkpoints checkpoints, List<LogSegment> segments) throws IOException {
+        if (segments.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (checkpoints.clean() && segments.get(0).baseOffset() > checkpoints.logStartOffset()) {
+            return OptionalLong.of(checkpoints.logStartOffset());
+        }
+        long checked = checkpoints.clean() ? Long.MAX_VALUE : checkpoints.recoveryPoint();
+        return new SegmentGapDetector(environment, window).firstMissing(segments, checked);
+    }
+
+    /** The end offset of a loaded log, and whether it had to be truncated there. */
+    private record BroughtUp(long end, boolean damaged) {}
+
+    /** Leaves only the log's valid segments in {@code segments}, with the last one active. */
+    private BroughtUp bringUp(
+            TopicPartition topicPartition,
+            Path directory,
+            TopicConfig config,
+            Checkpoints checkpoints,
+            LeaderEpochCache epochs,
+            List<LogSegment> segments,
+            boolean dense)
+            throws IOException {
+        if (segments.isEmpty()) {
+            long start = checkpoints.logStartOffset();
+            segments.add(LogRoller.create(
+                    environment, directory, start, config, environment.clock().nowMs()));
+            return new BroughtUp(start, false);
+        }
+        if (checkpoints.clean()) {
+            return new BroughtUp(LogRebuild.resume(segments.get(segments.size() - 1), window), false);
+        }
+        LogRecovery recovery = new LogRecovery(
+                topicPartition, directory, environment, epochs, checkpoints.recoveryPoint(), dense, window);
+        LogRecovery.Recovered recovered = recovery.recover(List.copyOf(segments));
+        segments.clear();
+        segments.addAll(recovered.segments());
+        if (recovered.nextOffset() < checkpoints.recoveryPoint()) {
+            LOG.warn(
+                    "{}: the log ends at offset {}, but offsets up to {} had been fsynced; records were lost"
+                            + " outside of the broker",
+                    topicPartition,
+                    recovered.nextOffset(),
+                    checkpoints.recoveryPoint());
+        }
+        // Without flush.before.ack, other replicas may have acknowledged records that never reached this disk.
+        boolean lost = recovered.damaged() || (recovered.torn() && !config.flushBeforeAck());
+        return new BroughtUp(recovered.nextOffset(), lost);
+    }
+
+    private void restart(Path directory, TopicConfig config, List<LogSegment> segments, long start) throws IOException {
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            segments.get(i).delete();
+        }
+        segments.clear();
+        segments.add(LogRoller.create(
+                environment, directory, start, config, environment.clock().nowMs()));
+    }
+
+    /**
+     * The file is replaced without an fsync, so a power failure may corrupt it. The batches carry the same information.
+     */
+    private static LeaderEpochCache loadEpochs(TopicPartition topicPartition, Path directory, boolean clean)
+            throws IOException {
+        Path file = directory.resolve(LeaderEpochCache.FILE_NAME);
+        try {
+            return LeaderEpochCache.load(file);
+        } catch (CheckpointFile.Damaged damaged) {
+            LOG.atLevel(clean ? Level.WARN : Level.INFO)
+                    .log(
+                            "{}: rebuilding the leader epoch checkpoint from the log, with no data loss: {}",
+                            topicPartition,
+                            damaged.getMessage());
+            Files.delete(file);
+            return LeaderEpochCache.load(file);
+        }
+    }
+
+    /** Returns the segments in offset order, without opening their files. */
+    private List<LogSegment> openSegments(Path directory, TopicConfig config) throws IOException {
+        List<LogSegment> segments = new ArrayList<>();
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                OptionalLong baseOffset = LogFiles.offsetOf(name);
+                if (name.endsWith(LogFiles.RECORDS) && baseOffset.isPresent()) {
+                    segments.add(openSegment(directory, file, baseOffset.getAsLong(), config));
+                }
+            }
+        }
+        segments.sort(Comparator.comparingLong(LogSegment::baseOffset));
+        for (int sealed = 0; sealed < segments.size() - 1; sealed++) {
+            segments.get(sealed).indexes().dropZeros();
+        }
+        return segments;
+    }
+
+    private LogSegment openSegment(Path directory, Path file, long baseOffset, TopicConfig config) throws IOException {
+        long sizeBytes = Files.size(file);
+        if (sizeBytes > Integer.MAX_VALUE) {
+            throw new IOException(file + " is not a valid segment file: its size of " + sizeBytes
+                    + " bytes exceeds the maximum segment size");
+        }
+        SegmentIndexes indexes =
+                SegmentIndexes.open(directory, baseOffset, config.segmentIndexBytes(), config.indexIntervalBytes());
+        SegmentFile records = new SegmentFile(environment.files(), file, (int) sizeBytes);
+        return new LogSegment(
+                baseOffset,
+                records,
+                indexes,
+                config.indexIntervalBytes(),
+                environment.clock().nowMs());
+    }
+}

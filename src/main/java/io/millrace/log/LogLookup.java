@@ -1,0 +1,219 @@
+package io.millrace.log;
+
+import io.millrace.common.RecordAmount;
+import io.millrace.common.SegmentDescription;
+import io.millrace.common.TimestampOffset;
+import io.millrace.common.UnreadRecords;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
+import io.millrace.log.segment.BatchCursor;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.Retention;
+import io.millrace.log.segment.SegmentFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Serves timestamp lookups for consumers, and log queries for tools and the console. Thread-safe because it is
+ * read-only. May block on disk I/O.
+ */
+public final class LogLookup {
+    /**
+     * The most markers and aborted batches to skip when searching for an unread record. Beyond that, one is assumed to
+     * exist.
+     */
+    private static final int MAX_PASSED_BATCHES = 10_000;
+
+    private final LogState state;
+    private final AbortedTransactions aborted;
+
+    LogLookup(LogState state, AbortedTransactions aborted) {
+        this.state = state;
+        this.aborted = aborted;
+    }
+
+    /** Earliest record at or after {@code timestampMs}, with its leader epoch. */
+    public Optional<TimestampOffset> offsetForTimestamp(long timestampMs) throws IOException {
+        return offsetForTimestamp(timestampMs, state.logStartOffset());
+    }
+
+    private Optional<TimestampOffset> offsetForTimestamp(long timestampMs, long startOffset) throws IOException {
+        LogPosition end = state.logEnd();
+        for (LogSegment segment : state.segments().list()) {
+            if (!segment.records().retain()) {
+                continue; // Deleted concurrently: the log now starts after it.
+            }
+            try {
+                if (segment.recordedMaxTimestampMs() >= timestampMs) {
+                    Optional<TimestampOffset> found = find(segment, timestampMs, end, startOffset);
+                    if (found.isPresent()) {
+                        return found;
+                    }
+                }
+            } finally {
+                segment.records().release();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the record with the largest timestamp in the segment files. As in Kafka, this includes records below the
+     * log start offset.
+     */
+    public Optional<TimestampOffset> maxTimestamp() throws IOException {
+        long max = RecordBatch.NO_TIMESTAMP;
+        for (LogSegment segment : state.segments().list()) {
+            if (segment.records().retain()) {
+                try {
+                    max = Math.max(max, segment.recordedMaxTimestampMs());
+                } finally {
+                    segment.records().release();
+                }
+            }
+        }
+        return max < 0 ? Optional.empty() : offsetForTimestamp(max, 0);
+    }
+
+    /**
+     * Describes the records that a read_committed consumer would still receive from an offset on. Returns empty if
+     * there are none, even if markers and aborted records remain.
+     *
+     * @param boundOffset the exclusive upper bound
+     */
+    public Optional<UnreadRecords> unreadFrom(long offset, long boundOffset) throws IOException {
+        LogPosition end = state.logEnd();
+        int passed = 0;
+        LogSegment segment = state.segments().floor(offset);
+        while (segment != null
+                && segment.baseOffset() < boundOffset
+                && segment.records().retain()) {
+            try {
+                SegmentFile records = segment.records();
+                int limit = segment.baseOffset() == end.segmentBaseOffset() ? end.position() : records.sizeBytes();
+                BatchCursor cursor = segment.cursor(segment.indexes().positionOf(offset, records), limit);
+                while (cursor.next() && cursor.batch().baseOffset() < boundOffset) {
+                    RecordBatch batch = cursor.batch();
+                    if (batch.lastOffset() >= offset && (isForReaders(batch) || ++passed > MAX_PASSED_BATCHES)) {
+                        return Optional.of(new UnreadRecords(
+                                timestampWithin(batch, offset), segment.largestTimestampMs(), bytesBehind(segment)));
+                    }
+                }
+            } finally {
+                segment.records().release();
+            }
+            segment = state.segments().higher(segment.baseOffset());
+        }
+        return Optional.empty();
+    }
+
+    /** Consumers never see markers, and read_committed consumers never see aborted records. */
+    private boolean isForReaders(RecordBatch batch) throws IOException {
+        if (batch.isControl() || !batch.isTransactional()) {
+            return !batch.isControl();
+        }
+        return aborted.within(batch.baseOffset(), batch.lastOffset() + 1).stream()
+                .noneMatch(one -> one.producerId() == batch.producerId()
+                        && one.firstOffset() <= batch.baseOffset()
+                        && one.lastOffset() > batch.lastOffset());
+    }
+
+    private long bytesBehind(LogSegment segment) {
+        long bytes = 0;
+        for (LogSegment each : state.segments().list()) {
+            bytes += each.baseOffset() > segment.baseOffset() ? each.records().sizeBytes() : 0;
+        }
+        return bytes;
+    }
+
+    /**
+     * Estimates how much data would exceed the retention limits under {@code config}. Retention deletes whole segments
+     * immediately, and the rest once their segment has rolled.
+     */
+    public RecordAmount expiring(TopicConfig config, long highWatermark) throws IOException {
+        List<LogSegment> segments = state.segments().list();
+        long sizeBytes = state.segments().sizeBytes();
+        long start = state.logStartOffset();
+        long end = state.logEnd().offset();
+        int count = Retention.expired(segments, sizeBytes, config, start, end, highWatermark, 0, state.nowMs());
+        long behind = count == segments.size() ? end : segments.get(count).baseOffset();
+        long records = Math.max(0, behind - start);
+        if (config.cleanupDelete() && config.retentionMs() >= 0) {
+            long[] older = new long[1];
+            new LogTimeline(state).count(0, Math.max(1, state.nowMs() - config.retentionMs()), older);
+            records = Math.max(records, Math.min(end - start, older[0]));
+        }
+        if (config.cleanupDelete() && config.retentionBytes() >= 0 && sizeBytes > config.retentionBytes()) {
+            double share = (double) (sizeBytes - config.retentionBytes()) / sizeBytes;
+            records = Math.max(records, (long) ((end - start) * share));
+        }
+        return new RecordAmount(records, end == start ? 0 : (long) ((double) records / (end - start) * sizeBytes));
+    }
+
+    /** The segments, oldest first. */
+    public List<SegmentDescription> segments() throws IOException {
+        List<LogSegment> segments = state.segments().list();
+        List<SegmentDescription> facts = new ArrayList<>();
+        for (int index = 0; index < segments.size(); index++) {
+            LogSegment segment = segments.get(index);
+            boolean active = index == segments.size() - 1;
+            facts.add(new SegmentDescription(
+                    segment.baseOffset(),
+                    active ? state.logEnd().offset() : segments.get(index + 1).baseOffset(),
+                    segment.records().sizeBytes(),
+                    segment.recordedMaxTimestampMs(),
+                    active));
+        }
+        return facts;
+    }
+
+    private static long timestampWithin(RecordBatch batch, long offset) {
+        if (batch.isLogAppendTime() || batch.lastOffsetDelta() == 0) {
+            return batch.maxTimestampMs();
+        }
+        double share = (double) Math.max(0, offset - batch.baseOffset()) / batch.lastOffsetDelta();
+        return batch.baseTimestampMs() + (long) (share * (batch.maxTimestampMs() - batch.baseTimestampMs()));
+    }
+
+    private Optional<TimestampOffset> find(LogSegment segment, long timestampMs, LogPosition end, long startOffset)
+            throws IOException {
+        SegmentFile records = segment.records();
+        int limit = segment.baseOffset() == end.segmentBaseOffset() ? end.position() : records.sizeBytes();
+        long from = Math.max(segment.indexes().offsetBefore(timestampMs, records), startOffset);
+        BatchCursor cursor = segment.cursor(segment.indexes().positionOf(from, records), limit);
+        while (cursor.next()) {
+            RecordBatch batch = cursor.batch();
+            if (batch.maxTimestampMs() >= timestampMs && batch.lastOffset() >= startOffset) {
+                Optional<TimestampOffset> found = findRecord(records, cursor, timestampMs, startOffset);
+                if (found.isPresent()) {
+                    return found;
+                }
+            }
+        }
+        segment.failIfDamaged(cursor);
+        return Optional.empty();
+    }
+
+    private static Optional<TimestampOffset> findRecord(
+            SegmentFile records, BatchCursor cursor, long timestampMs, long startOffset) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(cursor.sizeBytes());
+        records.readFully(bytes, cursor.position());
+        RecordBatch batch = new RecordBatch().wrap(bytes, 0);
+        try (RecordReader reader = RecordReader.open(batch)) {
+            while (reader.next()) {
+                if (reader.timestampMs() >= timestampMs && reader.offset() >= startOffset) {
+                    return Optional.of(new TimestampOffset(reader.timestampMs(), reader.offset(), batch.leaderEpoch()));
+                }
+            }
+            return Optional.empty();
+        } catch (CorruptRecordException corrupt) {
+            throw new IOException(
+                    "The batch at byte " + cursor.position() + " of " + records.path() + " is corrupt", corrupt);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package io.millrace.log;
+
+import io.millrace.common.AbortedTransaction;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.producer.CompletedTransaction;
+import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.segment.BatchCursor;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.segment.TimeIndex;
+import io.millrace.log.segment.TransactionIndex;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Rebuilds a log's in-memory state (the active segment's index entries, timestamps, producer state) from its records.
+ * Used when the records are known to be valid: after a clean shutdown, recovery or truncation.
+ *
+ * <p>Confined to the loading worker or the partition's owner.
+ */
+final class LogRebuild {
+    private LogRebuild() {}
+
+    /**
+     * Activates {@code segment}, which must contain only complete batches. Keeps its index entries and reads only the
+     * data after the last entry.
+     *
+     * @return the offset after its last batch, or its base offset if it is empty
+     */
+    static long resume(LogSegment segment, ByteBuffer window) throws IOException {
+        SegmentFile records = segment.records();
+        segment.indexes().activate();
+        segment.activate();
+        if (records.sizeBytes() == 0) {
+            segment.indexes().clear();
+            return segment.baseOffset();
+        }
+        TimeIndex.Entry lastTime = segment.indexes().lastTime();
+        long firstTimestampMs = firstTimestampMs(segment, window);
+        segment.resume(firstTimestampMs, lastTime.timestampMs(), lastTime.offset());
+        long indexedOffset = segment.indexes().lastIndexedOffset();
+        int from = segment.indexes().positionOf(indexedOffset, records);
+        BatchCursor cursor = new BatchCursor(records, from, records.sizeBytes(), window);
+        long nextOffset = segment.baseOffset();
+        while (cursor.next()) {
+            segment.note(cursor.batch(), cursor.position());
+            nextOffset = cursor.batch().nextOffset();
+        }
+        segment.failIfDamaged(cursor);
+        return nextOffset;
+    }
+
+    static long firstTimestampMs(LogSegment segment, ByteBuffer window) throws IOException {
+        ByteBuffer header = window.slice(0, RecordBatch.HEADER_BYTES); // Limits the window to a single header.
+        BatchCursor cursor =
+                new BatchCursor(segment.records(), 0, segment.records().sizeBytes(), header);
+        if (!cursor.next()) {
+            segment.failIfDamaged(cursor);
+            return RecordBatch.NO_TIMESTAMP;
+        }
+        return cursor.batch().maxTimestampMs();
+    }
+
+    /**
+     * Replays the batches between the newest producer snapshot and {@code endOffset} into the producer state.
+     *
+     * @param segments in offset order
+     */
+    static void producers(
+            ProducerStateManager producers,
+            List<LogSegment> segments,
+            long logStartOffset,
+            long endOffset,
+            long nowMs,
+            ByteBuffer window)
+            throws IOException {
+        producers.truncateAndReload(logStartOffset, endOffset, nowMs);
+        for (int i = 0; i < segments.size(); i++) {
+            long segmentEnd = i + 1 < segments.size() ? segments.get(i + 1).baseOffset() : endOffset;
+            if (segmentEnd > producers.endOffset()) {
+                takeIn(producers, segments.get(i), endOffset, window);
+            }
+        }
+        producers.endOffset(endOffset);
+    }
+
+    private static void takeIn(ProducerStateManager producers, LogSegment segment, long endOffset, ByteBuffer window)
+            throws IOException {
+        SegmentFile records = segment.records();
+        long from = producers.endOffset();
+        int position = from <= segment.baseOffset() ? 0 : segment.indexes().positionOf(from, records);
+        BatchCursor cursor = new BatchCursor(records, position, records.sizeBytes(), window);
+        while (cursor.next() && cursor.batch().baseOffset() < endOffset) {
+            if (cursor.batch().lastOffset() >= from) {
+                append(producers, segment, cursor);
+            }
+        }
+        segment.failIfDamaged(cursor);
+    }
+
+    /**
+     * Applies the cursor's batch to the producer state, and adds any transaction that it aborts to the index if
+     * missing.
+     */
+    private static void append(ProducerStateManager producers, LogSegment segment, BatchCursor cursor)
+            throws IOException {
+        if (cursor.batch().isControl() && !cursor.loadWhole()) {
+            throw new IOException("The control batch at byte " + cursor.position() + " of "
+                    + segment.records().path() + " has an invalid size of " + cursor.sizeBytes() + " bytes");
+        }
+        Optional<CompletedTransaction> completed;
+        try {
+            completed = producers.append(cursor.batch());
+        } catch (CorruptRecordException corrupt) {
+            throw new IOException(
+                    "The batch at byte " + cursor.position() + " of "
+                            + segment.records().path() + " is corrupt",
+                    corrupt);
+        }
+        if (completed.isPresent() && completed.get().aborted()) {
+            noteAborted(producers, segment.indexes().transactions(), completed.get());
+        }
+    }
+
+    private static void noteAborted(
+            ProducerStateManager producers, TransactionIndex index, CompletedTransaction aborted) throws IOException {
+        List<AbortedTransaction> known = index.all();
+        if (known.isEmpty() || known.get(known.size() - 1).lastOffset() < aborted.lastOffset()) {
+            index.append(new AbortedTransaction(
+                    aborted.producerId(),
+                    aborted.firstOffset(),
+                    aborted.lastOffset(),
+                    producers.lastStableOffset(aborted)));
+        }
+    }
+}

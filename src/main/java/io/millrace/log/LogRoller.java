@@ -1,0 +1,86 @@
+package io.millrace.log;
+
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.RollPolicy;
+import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.segment.SegmentIndexes;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Seals the active segment and starts a new one. Owned by the partition's context. */
+final class LogRoller {
+    private final LogState state;
+
+    LogRoller(LogState state) {
+        this.state = state;
+    }
+
+    /**
+     * Rolls at the log end, or at {@code firstOffset} if {@code lastOffset} is too far from the log end for a relative
+     * offset. A failure before the last step leaves the old segment active, and the next roll starts over.
+     */
+    void roll(long firstOffset, long lastOffset) throws IOException {
+        LogPosition end = state.logEnd();
+        LogSegment old = state.segments().active();
+        if (old.records().sizeBytes() == 0 && old.baseOffset() == end.offset()) {
+            return; // Already empty, and a new segment would have the same name.
+        }
+        long baseOffset = lastOffset - end.offset() <= Integer.MAX_VALUE ? end.offset() : firstOffset;
+        state.takeProducerSnapshot();
+        LogSegment next = create(state.environment(), state.directory(), baseOffset, state.config(), state.nowMs());
+        try {
+            cutToLength(old);
+            old.seal();
+        } catch (IOException failed) {
+            next.close();
+            throw failed;
+        }
+        state.segments().append(next);
+        state.advanceLogEnd(new LogPosition(end.offset(), baseOffset, 0));
+    }
+
+    /**
+     * The length of a sealed file must be durable before any later record counts as flushed, so that startup never has
+     * to search for its end. If the segment is already fully flushed, no later flush would fsync it.
+     */
+    private void cutToLength(LogSegment segment) throws IOException {
+        if (state.flushedEnd().offset() == state.logEnd().offset()) {
+            segment.records().trimForGood();
+        } else {
+            segment.records().trim();
+        }
+    }
+
+    /** Rolls the active segment if its records have exceeded the maximum compaction lag, which makes it cleanable. */
+    void rollForCompaction() throws IOException {
+        if (RollPolicy.keepsFromCompaction(state.segments().active(), state.config(), state.nowMs())) {
+            rollAll();
+        }
+    }
+
+    /** Rolls the active segment without a pending append. */
+    void rollAll() throws IOException {
+        LogPosition end = state.logEnd();
+        boolean flushed = state.flushedEnd().offset() == end.offset();
+        roll(end.offset(), end.offset());
+        if (flushed) {
+            state.advanceFlushedEnd(state.logEnd()); // No later flush would advance it.
+        }
+    }
+
+    /** Creates an empty active segment and its log file. */
+    static LogSegment create(
+            LogEnvironment environment, Path directory, long baseOffset, TopicConfig config, long nowMs)
+            throws IOException {
+        SegmentFile records =
+                new SegmentFile(environment.files(), LogFiles.of(directory, baseOffset, LogFiles.RECORDS), 0);
+        records.create();
+        SegmentIndexes indexes =
+                SegmentIndexes.create(directory, baseOffset, config.segmentIndexBytes(), config.indexIntervalBytes());
+        LogSegment segment = new LogSegment(baseOffset, records, indexes, config.indexIntervalBytes(), nowMs);
+        segment.activate();
+        return segment;
+    }
+}

@@ -1,0 +1,90 @@
+package io.millrace.log;
+
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.VerifiedRange;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * One scan of a log for corruption, performed in bounded steps. Findings are reported through {@link CorruptionTracker#first}.
+ *
+ * <p>Confined to one worker at a time. The scan of a segment stops at its first corruption.
+ */
+public final class LogScrub {
+    private final LogState state;
+    private final CorruptionTracker damage;
+    private final boolean all;
+    private final Deque<LogSegment> left;
+    private int position;
+
+    /** The position of a batch before {@link #position}, from which the next expected offset is derived. */
+    private int context;
+
+    LogScrub(LogState state, CorruptionTracker damage, boolean all) {
+        this.state = state;
+        this.damage = damage;
+        this.all = all;
+        this.left = new ArrayDeque<>(state.segments().list());
+    }
+
+    /**
+     * Continues the scan.
+     *
+     * @param maxBytes the bytes to read, give or take one batch
+     * @return the bytes read, or 0 once the scan is complete
+     */
+    public long step(long maxBytes) throws IOException {
+        while (!left.isEmpty() && !state.isClosed()) {
+            LogSegment segment = left.getFirst();
+            int end = endOf(segment);
+            if (position >= end || !segment.records().retain()) {
+                next();
+                continue;
+            }
+            try {
+                return look(segment, end, maxBytes);
+            } catch (IOException unreadable) {
+                damage.doubtFiles();
+                throw unreadable;
+            } finally {
+                segment.records().release();
+            }
+        }
+        return 0;
+    }
+
+    /** Data that this process appended to the active segment is skipped until the segment is sealed. */
+    private int endOf(LogSegment segment) {
+        boolean active = state.segments().active() == segment;
+        VerifiedRange checked = segment.checked();
+        if (active || !all) {
+            return checked.containsAll()
+                    ? 0
+                    : Math.min(checked.foundBytes(), segment.records().sizeBytes());
+        }
+        return segment.records().sizeBytes();
+    }
+
+    private long look(LogSegment segment, int end, long maxBytes) throws IOException {
+        int from = position;
+        int to = (int) Math.min(end, from + maxBytes);
+        SegmentVerifier audit =
+                new SegmentVerifier(state, segment, segment.records().sizeBytes());
+        LogCorruption found = audit.check(context, from, to);
+        if (found != null) {
+            damage.confirm(segment);
+            next();
+            return Math.max(1L, (long) found.position() - from);
+        }
+        position = Math.max(to, audit.soundEnd());
+        context = audit.lastPosition();
+        return (long) position - from;
+    }
+
+    private void next() {
+        left.removeFirst();
+        position = 0;
+        context = 0;
+    }
+}

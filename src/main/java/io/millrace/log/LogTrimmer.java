@@ -1,0 +1,120 @@
+package io.millrace.log;
+
+import io.millrace.common.file.FileReplacement;
+import io.millrace.common.text.Amounts;
+import io.millrace.log.file.DiskSpaceReserve;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.Retention;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deletes the head of a log, for retention and DeleteRecords. Owned by the partition's context. */
+final class LogTrimmer {
+    private static final Logger LOG = LoggerFactory.getLogger(LogTrimmer.class);
+
+    private final LogState state;
+    private final LogReader reader;
+    private final LogRoller roller;
+
+    LogTrimmer(LogState state, LogReader reader, LogRoller roller) {
+        this.state = state;
+        this.reader = reader;
+        this.roller = roller;
+    }
+
+    /** As {@link PartitionLog#advanceLogStart}. */
+    long advanceLogStart(long offset) throws IOException {
+        state.failIfClosed();
+        if (offset > state.logStartOffset()) {
+            state.advanceLogStart(offset);
+            state.epochs().truncateFromStart(offset);
+            state.producers().onLogStart(offset);
+            state.refreshFirstUnstable(reader);
+        }
+        return state.logStartOffset();
+    }
+
+    /** As {@link PartitionLog#applyRetention}. */
+    int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
+        state.failIfClosed();
+        LogPosition end = state.logEnd();
+        rollForCopy(end, highWatermark);
+        int expired = Retention.expired(
+                state.segments().list(),
+                state.segments().sizeBytes(),
+                state.config(),
+                state.logStartOffset(),
+                end.offset(),
+                highWatermark,
+                copiedEnd,
+                state.nowMs());
+        int count = hold.release(spans(expired, end), state.nowMs());
+        if (count > 0) {
+            if (count == state.segments().count()) {
+                DiskSpaceReserve.orWithSpare(
+                        FileReplacement.directoryOf(state.directory()), () -> roller.roll(end.offset(), end.offset()));
+            }
+            deleteFirst(count);
+        }
+        return count;
+    }
+
+    private List<RetentionHold.Span> spans(int count, LogPosition end) {
+        List<LogSegment> segments = state.segments().list();
+        List<RetentionHold.Span> spans = new ArrayList<>(count);
+        for (int index = 0; index < count; index++) {
+            long next = index + 1 < segments.size() ? segments.get(index + 1).baseOffset() : end.offset();
+            spans.add(new RetentionHold.Span(segments.get(index).baseOffset(), next));
+        }
+        return spans;
+    }
+
+    /**
+     * Rolls an idle active segment that is past its age limit, because only sealed segments are uploaded to tiered
+     * storage.
+     */
+    private void rollForCopy(LogPosition end, long highWatermark) throws IOException {
+        LogSegment active = state.segments().active();
+        if (state.config().tier().enabled()
+                && active.records().sizeBytes() > 0
+                && highWatermark >= end.offset()
+                && Retention.isOld(active, state.config(), state.nowMs())) {
+            roller.rollAll();
+        }
+    }
+
+    private void deleteFirst(int count) throws IOException {
+        List<LogSegment> segments = state.segments().list();
+        long newStart = Math.max(state.logStartOffset(), segments.get(count).baseOffset());
+        advanceLogStart(newStart);
+        state.segments().removeFirst(count);
+        state.producers()
+                .snapshots()
+                .deleteStrays(segments.subList(count, segments.size()).stream()
+                        .map(LogSegment::baseOffset)
+                        .toList());
+        LOG.info(
+                state.config().tier().enabled()
+                        ? "{}: deleting {} local segments; the local log start offset is now {}, and older records"
+                                + " remain in remote storage"
+                        : "{}: deleting {} due to retention; the log start offset is now {}",
+                state.topicPartition(),
+                Amounts.count(count, "segment"),
+                newStart);
+        for (LogSegment segment : segments.subList(0, count)) {
+            retire(segment);
+        }
+    }
+
+    /** Renames the files and queues them for deletion. Readers that hold a reference can continue. */
+    private void retire(LogSegment segment) throws IOException {
+        segment.setAside(state.directory());
+        for (var path : segment.paths()) {
+            state.environment().deletions().add(path, state.config().fileDeleteDelayMs());
+        }
+        segment.close();
+    }
+}

@@ -1,0 +1,492 @@
+package io.millrace.log;
+
+import io.millrace.common.AbortedTransaction;
+import io.millrace.common.ActiveProducer;
+import io.millrace.common.EpochEnd;
+import io.millrace.common.Invariants;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.log.file.DiskSpaceReserve;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.PartitionMetadataFile;
+import io.millrace.log.producer.AppendOrigin;
+import io.millrace.log.producer.ProducerStateManager;
+import io.millrace.log.segment.Retention;
+import io.millrace.log.segment.RollPolicy;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * The log of one partition: its segments, indexes, leader epochs and producer state.
+ *
+ * <p>Owned by the partition's context, on which all mutating methods must be called. Methods marked <em>any thread</em>
+ * read state that the owner has published. Operations other than appending, reading and replication are reached through
+ * {@link #lookup}, {@link #timeline}, {@link #damage} and {@link #swap}. Invariant: {@code log start offset <= flushed
+ * end offset <= log end offset}.
+ */
+public final class PartitionLog {
+    /** Replaced as a whole when the log moves to another directory. */
+    private volatile LogComponents parts;
+
+    private final OptionalLong firstMissing;
+    private volatile long highWatermark;
+    private volatile long heldByAll;
+
+    PartitionLog(LoadedLog loaded, TopicConfig config, LogEnvironment environment) {
+        firstMissing = loaded.firstMissing();
+        parts = LogComponents.of(loaded, config, environment);
+    }
+
+    /** Any thread. */
+    public TopicPartition topicPartition() {
+        return parts.state().topicPartition();
+    }
+
+    /** Any thread. */
+    public TopicId topicId() {
+        return parts.state().topicId();
+    }
+
+    /** Any thread. */
+    public Path directory() {
+        return parts.state().directory();
+    }
+
+    /** Returns whether the disk is low on space or full. Any thread. */
+    public boolean diskRunsShort() {
+        return DiskSpaceReserve.runsShort(directory());
+    }
+
+    /** Any thread. */
+    public TopicConfig config() {
+        return parts.state().config();
+    }
+
+    public void updateConfig(TopicConfig config) {
+        parts.state().config(config);
+        parts.appender().onConfigChange();
+    }
+
+    /** First readable offset. Any thread. */
+    public long logStartOffset() {
+        return parts.state().logStartOffset();
+    }
+
+    /** Returns the log start offset that would apply after a crash of this broker. Any thread. */
+    public long durableLogStart() {
+        LogState state = parts.state();
+        return Math.min(state.recordedLogStart(), state.logStartOffset());
+    }
+
+    /** Called by the checkpoint writer once {@code offset} is checkpointed as the log start offset. */
+    public void logStartRecorded(long offset) {
+        parts.state().recordedLogStart(offset);
+    }
+
+    /** Blocks until {@link #durableLogStart} is up to date for all logs of the broker. Any thread. */
+    public void recordLogStarts() throws IOException {
+        parts.state().environment().checkpoints().writeLogStarts();
+    }
+
+    /** Returns the log end offset and its position. Any thread. */
+    public LogPosition logEnd() {
+        return parts.state().logEnd();
+    }
+
+    /** Returns the end of the durable data (the recovery point). Any thread. */
+    public LogPosition flushedEnd() {
+        return parts.state().flushedEnd();
+    }
+
+    /**
+     * Returns the last recorded high watermark, which is kept here for checkpointing and may come from the previous
+     * run's checkpoint. Capped at {@link #logEnd}, which may be lower than in that run. Any thread.
+     */
+    public long highWatermark() {
+        return Math.max(logStartOffset(), Math.min(highWatermark, logEnd().offset()));
+    }
+
+    /** Records the value of {@link #highWatermark}. */
+    public void noteHighWatermark(long offset) {
+        highWatermark = offset;
+    }
+
+    /**
+     * Returns the offset below which all replicas are known to have the log. Compaction removes tombstones and markers
+     * only below it. Otherwise a replica that returns later would miss a deletion or the end of a transaction, and
+     * serve different data once it becomes leader. Any thread.
+     */
+    public long heldByAll() {
+        return heldByAll;
+    }
+
+    /** Records the value of {@link #heldByAll}, as determined by the leader. Any thread. */
+    public void noteHeldByAll(long offset) {
+        heldByAll = offset;
+    }
+
+    /**
+     * Returns the first offset of the oldest transaction that is open or whose marker is not yet committed, if any. Any
+     * thread.
+     */
+    public Optional<LogPosition> firstUnstable() {
+        return parts.state().firstUnstable();
+    }
+
+    /**
+     * Returns the first offset that was found to be lost when the log was loaded, because a file was missing or
+     * corrupt. Normally empty. The data after it cannot be trusted either.
+     */
+    public OptionalLong firstMissing() {
+        return firstMissing;
+    }
+
+    public int segmentCount() {
+        return parts.state().segments().count();
+    }
+
+    /** Bytes in all segments. Any thread. */
+    public long sizeBytes() {
+        return parts.state().segments().sizeBytes();
+    }
+
+    /** Returns the size of the sealed segments that start at or after an offset. Any thread. */
+    public long fullBytesFrom(long offset) {
+        return parts.state().segments().fullBytesFrom(offset);
+    }
+
+    /** Returns the size of the segments that start at or after an offset, including the active one. Any thread. */
+    public long bytesFrom(long offset) {
+        return parts.state().segments().bytesFrom(offset);
+    }
+
+    /**
+     * Returns the end offset of the sealed segments that are due for upload, by age or by the amount of newer data. Any
+     * thread; may block on disk I/O.
+     */
+    public long copyDueEnd(long nowMs) throws IOException {
+        return Retention.copyDueEnd(parts.state().segments().list(), config(), nowMs);
+    }
+
+    /** Returns the number of sealed segments that start at or after an offset. Any thread. */
+    public int fullSegmentsFrom(long offset) {
+        return parts.state().segments().fullSegmentsFrom(offset);
+    }
+
+    /** Returns the wall-clock time at which the active segment is due to roll by age. Any thread. */
+    public long activeUntilMs() {
+        return RollPolicy.untilMs(parts.state().segments().active(), config());
+    }
+
+    /**
+     * Validates the batches in {@code batches} (position to limit), assigns offsets and the leader epoch in place, and
+     * appends them. The buffer is not retained.
+     *
+     * @throws IOException if the write failed; nothing became readable, and a later append may succeed
+     */
+    public AppendOutcome append(ByteBuffer batches, int leaderEpoch, AppendOrigin origin) throws IOException {
+        return parts.appender().append(batches, leaderEpoch, origin);
+    }
+
+    /**
+     * Prepares a flush of everything appended so far. The caller runs it on any thread and then calls {@link
+     * #onFlushed}.
+     */
+    public FlushTicket prepareFlush() {
+        return parts.flusher().prepare();
+    }
+
+    /** Advances {@link #flushedEnd} after {@link FlushTicket#force} has returned. */
+    public void onFlushed(FlushTicket ticket) {
+        parts.flusher().onFlushed(ticket);
+    }
+
+    /**
+     * Returns whether a flush is still relevant. It is not once the log has switched to a fully durable copy in another
+     * directory.
+     */
+    public boolean concerns(FlushTicket ticket) {
+        return ((LogFlush) ticket).isOf(parts.state());
+    }
+
+    /**
+     * Returns a preallocation task that speeds up later flushes, if one is due. It must run on a thread that may block
+     * on disk I/O.
+     */
+    public Optional<Runnable> spaceAhead() {
+        return parts.flusher().space().due();
+    }
+
+    /** Releases unused preallocation, and producer state if the broker needs the heap. Called periodically. */
+    public void giveSpaceBack() throws IOException {
+        if (!parts.state().isClosed()) {
+            parts.state().accountForSegments();
+            parts.state().producers().evictIfNeeded();
+            parts.flusher().space().giveBack();
+        }
+    }
+
+    /**
+     * Reads batches, starting with the one that contains {@code offset}. Any thread; may block on disk I/O unless
+     * {@link #isHot} is true.
+     *
+     * @param maxBytes the maximum size of the slice; the last batch may be partial unless it is the first
+     * @param upperBound no byte at or after this position is returned
+     * @param minOneBatch whether to return the whole first batch even if it exceeds {@code maxBytes}
+     * @return the slice (possibly empty) or an error (OFFSET_OUT_OF_RANGE, or CORRUPT_MESSAGE for corrupt data)
+     */
+    public Outcome<RecordSlice> read(long offset, int maxBytes, LogPosition upperBound, boolean minOneBatch)
+            throws IOException {
+        LogComponents current = parts;
+        try {
+            Outcome<RecordSlice> outcome = current.reader().read(offset, maxBytes, upperBound, minOneBatch);
+            if (outcome instanceof Outcome.Done<RecordSlice> || current.state() == parts.state()) {
+                return outcome;
+            }
+        } catch (IOException failed) {
+            if (current.state() == parts.state()) {
+                throw failed;
+            }
+        }
+        return parts.reader().read(offset, maxBytes, upperBound, minOneBatch); // The log was moved concurrently.
+    }
+
+    /**
+     * Returns whether a read at {@code offset} hits recently written data in an open file, and so will not block. Any
+     * thread.
+     */
+    public boolean isHot(long offset) {
+        return parts.reader().isHot(offset);
+    }
+
+    /** Translates an offset to the position of its batch. Any thread. */
+    public Optional<LogPosition> locate(long offset) throws IOException {
+        return parts.reader().locate(offset);
+    }
+
+    /** Aborted transactions that overlap {@code fromOffset} (inclusive) to {@code toOffset} (exclusive). Any thread. */
+    public List<AbortedTransaction> abortedTransactions(long fromOffset, long toOffset) throws IOException {
+        return parts.aborted().within(fromOffset, toOffset);
+    }
+
+    /**
+     * Returns the aborted transactions that overlap a read: {@code records} from {@code fromOffset}, below {@code
+     * boundOffset}. May include a few that start shortly after it. Any thread.
+     */
+    public List<AbortedTransaction> abortedTransactions(long fromOffset, RecordSlice records, long boundOffset)
+            throws IOException {
+        return parts.aborted().within(fromOffset, records, boundOffset);
+    }
+
+    /**
+     * Returns the timestamp lookups and the queries for tools and the console. Do not cache the result: a move to
+     * another log directory replaces it. Any thread.
+     */
+    public LogLookup lookup() {
+        return parts.lookup();
+    }
+
+    /** Returns the histogram of records by time. Like {@link #lookup}, it must not be cached. Any thread. */
+    public LogTimeline timeline() {
+        return new LogTimeline(parts.state());
+    }
+
+    /** Returns the corruption tracker. Like {@link #lookup}, it must not be cached. Any thread. */
+    public CorruptionTracker damage() {
+        return parts.state().damage();
+    }
+
+    /** Returns the log cleaner's access to the segments. Like {@link #lookup}, it must not be cached. */
+    public SegmentSwap swap() {
+        return parts.swap();
+    }
+
+    /** End offset of the largest epoch that is not above {@code leaderEpoch} (KIP-101, KIP-279). Any thread. */
+    public Optional<EpochEnd> endOffsetForEpoch(int leaderEpoch) {
+        return parts.state()
+                .epochs()
+                .endOffsetFor(leaderEpoch, parts.state().logEnd().offset());
+    }
+
+    /** Returns the latest known leader epoch, or -1 if there is none. Any thread. */
+    public int latestLeaderEpoch() {
+        return parts.state().epochs().latestEpoch().orElse(-1);
+    }
+
+    /** Leader epoch in which {@code offset} was written. Any thread. */
+    public Optional<Integer> epochOf(long offset) {
+        OptionalInt epoch = parts.state().epochs().epochOf(offset);
+        return epoch.isPresent() ? Optional.of(epoch.getAsInt()) : Optional.empty();
+    }
+
+    /** Records that a leader epoch starts at the log end offset. */
+    public void beginLeaderEpoch(int leaderEpoch) throws IOException {
+        parts.state().failIfClosed();
+        parts.state().epochs().assign(leaderEpoch, parts.state().logEnd().offset());
+    }
+
+    /** Marks everything before {@code highWatermark} as committed, including transaction markers. */
+    public void onHighWatermark(long highWatermark) {
+        if (parts.state().producers().onHighWatermark(highWatermark)) {
+            parts.state().refreshFirstUnstable(parts.reader());
+        }
+    }
+
+    /** Returns whether this producer and epoch have an open transaction in this log. */
+    public boolean inTransaction(long producerId, short producerEpoch) {
+        return parts.state().producers().inTransaction(producerId, producerEpoch);
+    }
+
+    /** Returns whether this log has state for a producer. */
+    public boolean knowsProducer(long producerId) throws IOException {
+        return parts.state().producers().knows(producerId);
+    }
+
+    /** See {@link ProducerStateManager#activeProducers}. */
+    public List<ActiveProducer> activeProducers() {
+        return parts.state().producers().activeProducers();
+    }
+
+    /** Returns an upper bound on the producer IDs that this log has state for, or -1 if there are none. */
+    public long highestProducerId() {
+        return parts.state().producers().highestProducerId();
+    }
+
+    /** Expires producers that have been idle for {@code producer.id.expiration.ms}. */
+    public void expireProducers() {
+        parts.state().producers().expire(parts.state().nowMs());
+        parts.state().refreshFirstUnstable(parts.reader());
+    }
+
+    /** Rolls the active segment if {@code max.compaction.lag.ms} requires it to become cleanable. */
+    public void rollForCompaction() throws IOException {
+        parts.state().failIfClosed();
+        parts.roller().rollForCompaction();
+    }
+
+    /**
+     * Advances the log start offset (DeleteRecords, retention). Segments entirely below it are deleted later.
+     *
+     * @return the new log start offset, which is unchanged if {@code offset} is not above it
+     */
+    public long advanceLogStart(long offset) throws IOException {
+        return parts.trimmer().advanceLogStart(offset);
+    }
+
+    /**
+     * Applies size and time retention, rolling if necessary. Only segments entirely below {@code highWatermark} are
+     * deleted.
+     *
+     * @return the number of segments deleted
+     */
+    public int applyRetention(long highWatermark) throws IOException {
+        return applyRetention(highWatermark, 0);
+    }
+
+    /**
+     * Applies retention to a log whose segments below {@code copiedEnd} are in tiered storage. If the topic is tiered,
+     * no other segments are deleted.
+     */
+    public int applyRetention(long highWatermark, long copiedEnd) throws IOException {
+        return applyRetention(highWatermark, copiedEnd, RetentionHold.NONE);
+    }
+
+    /** Applies retention, keeping the expired segments that {@code hold} still needs. */
+    public int applyRetention(long highWatermark, long copiedEnd, RetentionHold hold) throws IOException {
+        return parts.trimmer().applyRetention(highWatermark, copiedEnd, hold);
+    }
+
+    /**
+     * Saves all batches from an offset on to a separate file, before they are truncated. The file is durable on return.
+     *
+     * @param name the prefix of the file name, which the offset follows
+     */
+    public Path keepFrom(long offset, String name) throws IOException {
+        parts.state().failIfClosed();
+        return LogTailBackup.write(
+                this, name, offset, parts.state().environment().opener());
+    }
+
+    /** Removes all batches at and after {@code offsetExclusive}. */
+    public void truncateTo(long offsetExclusive) throws IOException {
+        parts.state().failIfClosed();
+        parts.truncation().truncateTo(offsetExclusive);
+    }
+
+    /** Truncates the log at the first {@link #damage}. Call only if other replicas have the records. */
+    public void cutDamage() throws IOException {
+        parts.state().failIfClosed();
+        parts.truncation().cutDamage();
+    }
+
+    /**
+     * Removes all batches and restarts the log at {@code offset}. Used by a follower whose log ends before the leader's
+     * log start offset.
+     */
+    public void restartAt(long offset) throws IOException {
+        parts.state().failIfClosed();
+        parts.truncation().restartAt(offset);
+    }
+
+    /**
+     * Writes and deletes a small probe file in the log's directory.
+     *
+     * @throws IOException if the disk is not writable
+     */
+    public void probeDisk() throws IOException {
+        LogFiles.probe(parts.state().environment().opener(), parts.state().directory());
+    }
+
+    /** Assigns the topic ID to a log that was created by a broker without topic IDs. */
+    public void adopt(TopicId topicId) throws IOException {
+        PartitionMetadataFile.write(parts.state().directory(), topicId);
+        parts.state().topicId(topicId);
+    }
+
+    /** Returns the recovery point for the next checkpoint. Called by the checkpoint writer. */
+    public long takeRecoveryPoint() {
+        return parts.state().takeRecoveryPoint();
+    }
+
+    /** Returns the current components. A move to another log directory replaces them. */
+    public LogComponents parts() {
+        return parts;
+    }
+
+    /**
+     * Switches to a durable, byte-identical copy of this log in another directory. Slices of the old files stay valid.
+     *
+     * @param former the current location of the old files
+     */
+    public void relocate(PartitionLog copy, Path former) throws IOException {
+        LogComponents old = parts;
+        Invariants.check(
+                copy.logEnd().equals(old.state().logEnd()),
+                "the future replica ends at %s, expected %s",
+                copy.logEnd(),
+                logEnd());
+        copy.parts.state().producers().takeOver(old.state().producers());
+        copy.parts.state().refreshFirstUnstable(copy.parts.reader());
+        old.state().directory(former);
+        parts = copy.parts;
+        old.abandon();
+    }
+
+    /** Persists everything that the next startup needs to skip recovery, and closes the files. */
+    public void close() throws IOException {
+        parts.close();
+    }
+
+    /** Closes the files without flushing. Slices held by readers stay valid. */
+    public void abandon() throws IOException {
+        parts.abandon();
+    }
+}

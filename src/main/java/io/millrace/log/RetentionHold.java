@@ -1,0 +1,18 @@
+package io.millrace.log;
+
+import java.util.List;
+
+/** Delays the deletion of expired segments that are still needed. Owned by the partition's context. */
+@FunctionalInterface
+public interface RetentionHold {
+    /** Holds no segments. */
+    RetentionHold NONE = (expired, nowMs) -> expired.size();
+
+    /**
+     * Returns how many of the segments that have expired by time or size may be deleted now, counting from the oldest.
+     */
+    int release(List<Span> expired, long nowMs);
+
+    /** The offset range of a segment. */
+    record Span(long baseOffset, long endOffset) {}
+}

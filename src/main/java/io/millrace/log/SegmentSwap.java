@@ -1,0 +1,121 @@
+package io.millrace.log;
+
+import io.millrace.common.file.FileReplacement;
+import io.millrace.common.text.Amounts;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.producer.LastWrites;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentFile;
+import io.millrace.log.segment.SegmentIndexes;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log cleaner's access to a log: selects the cleanable segments and swaps in the cleaned output.
+ *
+ * <p>Owned by the partition's context, except for {@link #begin}. A crash at any point leaves either the source
+ * segments or the complete output: the output is fsynced before it is renamed to {@code .swap}, and startup completes
+ * any pending swap.
+ */
+public final class SegmentSwap {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentSwap.class);
+
+    private final LogState state;
+
+    SegmentSwap(LogState state) {
+        this.state = state;
+    }
+
+    /**
+     * Returns the sealed segments that precede the segments of both {@code stable} and the flushed end, oldest first.
+     */
+    public List<CleanableSegment> cleanable(LogPosition stable) {
+        long bound = Math.min(stable.segmentBaseOffset(), state.flushedEnd().segmentBaseOffset());
+        List<LogSegment> all = state.segments().list();
+        List<CleanableSegment> cleanable = new ArrayList<>();
+        for (int index = 0; index + 1 < all.size() && all.get(index).baseOffset() < bound; index++) {
+            cleanable.add(
+                    new CleanableSegment(all.get(index), all.get(index + 1).baseOffset()));
+        }
+        return cleanable;
+    }
+
+    /** Returns the last write of each known producer, which compaction must retain. */
+    public LastWrites lastWrites() {
+        return state.producers().lastWrites();
+    }
+
+    /** Creates an empty output segment for {@code sources}. Any thread. */
+    public CleanedSegment begin(List<CleanableSegment> sources) throws IOException {
+        long baseOffset = sources.get(0).baseOffset();
+        Path directory = state.directory();
+        SegmentFile records = new SegmentFile(
+                state.environment().files(),
+                LogFiles.of(directory, baseOffset, LogFiles.RECORDS + LogFiles.CLEANED),
+                0);
+        SegmentIndexes indexes = SegmentIndexes.createCleaned(
+                directory,
+                baseOffset,
+                state.config().segmentIndexBytes(),
+                state.config().indexIntervalBytes());
+        indexes.deleteIfExists(); // Left by a failed attempt.
+        records.create();
+        LogSegment segment =
+                new LogSegment(baseOffset, records, indexes, state.config().indexIntervalBytes(), state.nowMs());
+        segment.activate();
+        return new CleanedSegment(sources, segment);
+    }
+
+    /**
+     * Replaces the source segments with a finished output.
+     *
+     * @return false if a source was deleted by retention or truncation, in which case the output is discarded
+     */
+    public boolean replace(CleanedSegment cleaned) throws IOException {
+        state.failIfClosed();
+        List<LogSegment> sources =
+                cleaned.sources().stream().map(CleanableSegment::segment).toList();
+        List<LogSegment> current = state.segments().list();
+        int at = current.indexOf(sources.get(0));
+        if (at < 0
+                || at + sources.size() >= current.size()
+                || !current.subList(at, at + sources.size()).equals(sources)) {
+            cleaned.discard();
+            return false;
+        }
+        Path directory = state.directory();
+        LogSegment segment = cleaned.segment();
+        state.gaps().expect();
+        segment.rename(directory, LogFiles.SWAP);
+        FileReplacement.force(directory);
+        List<LogSegment> next = new ArrayList<>(current.subList(0, at));
+        next.add(segment);
+        next.addAll(current.subList(at + sources.size(), current.size()));
+        for (LogSegment source : sources) {
+            retire(source, directory);
+        }
+        segment.rename(directory, "");
+        state.segments().replaceAll(next);
+        for (LogSegment source : sources) {
+            source.close();
+        }
+        LOG.info(
+                "{}: compacted {} from offset {} into {} bytes",
+                state.topicPartition(),
+                Amounts.count(sources.size(), "segment"),
+                segment.baseOffset(),
+                segment.records().sizeBytes());
+        return true;
+    }
+
+    private void retire(LogSegment source, Path directory) throws IOException {
+        source.setAside(directory);
+        for (Path path : source.paths()) {
+            state.environment().deletions().add(path, state.config().fileDeleteDelayMs());
+        }
+    }
+}

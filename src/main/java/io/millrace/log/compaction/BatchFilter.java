@@ -1,0 +1,113 @@
+package io.millrace.log.compaction;
+
+import io.millrace.log.record.Compression;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.log.record.RecordReader;
+import io.millrace.log.producer.LastWrites;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which records of a batch survive compaction, following Kafka's rules. A record is retained if it is the
+ * latest for its key up to the end of the round. A tombstone is retained for {@code delete.retention.ms} after the
+ * round that first found it to be the latest (the delete horizon, KIP-534). The same applies to a marker once its
+ * transaction's records are gone.
+ *
+ * <p>Confined to the cleaner thread, which passes batches in offset order. Offsets never change: a batch keeps its base
+ * and last offset however few records remain.
+ */
+final class BatchFilter {
+    /**
+     * The parameters of one compaction round. Immutable.
+     *
+     * @param lastWrites each producer's last batch, which is retained even if empty to preserve its sequence or epoch
+     * @param endOffset the end of the round (exclusive); the batch that ends there is retained even if empty
+     * @param heldByAll tombstones and markers from this offset on may be missing on some replica
+     */
+    record Round(LastWrites lastWrites, long endOffset, long heldByAll, long deleteRetentionMs, long nowMs) {
+        /** Returns whether the tombstone or marker at an offset is no longer needed by any consumer or replica. */
+        boolean isOver(RecordBatch batch, long offset) {
+            return batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs && offset < heldByAll;
+        }
+    }
+
+    private final KeyOffsetMap lastOffsets;
+    private final Round round;
+
+    BatchFilter(KeyOffsetMap lastOffsets, Round round) {
+        this.lastOffsets = lastOffsets;
+        this.round = round;
+    }
+
+    /** Returns the retained part of {@code batch}, or null if nothing is retained. */
+    @Nullable
+    ByteBuffer filter(RecordBatch batch, TransactionTracker transactions) throws CorruptRecordException {
+        if (batch.isControl()) {
+            return filterControl(batch, transactions.isOfNothing(batch));
+        }
+        return transactions.isAborted(batch) ? emptyOrNothing(batch) : filterRecords(batch);
+    }
+
+    private @Nullable ByteBuffer filterControl(RecordBatch batch, boolean ofNothing) throws CorruptRecordException {
+        if (batch.recordCount() == 0 || (ofNothing && round.isOver(batch, batch.lastOffset()))) {
+            return emptyOrNothing(batch);
+        }
+        return ofNothing && !batch.hasDeleteHorizon() ? copyOf(batch, true) : whole(batch);
+    }
+
+    private @Nullable ByteBuffer filterRecords(RecordBatch batch) throws CorruptRecordException {
+        int kept = 0;
+        boolean tombstones = false;
+        try (RecordReader reader = RecordReader.open(batch)) {
+            while (reader.next()) {
+                if (stays(batch, reader)) {
+                    kept++;
+                    tombstones |= reader.value() == null;
+                }
+            }
+        }
+        if (kept == 0) {
+            return emptyOrNothing(batch);
+        }
+        boolean newHorizon = tombstones && !batch.hasDeleteHorizon();
+        return kept == batch.recordCount() && !newHorizon ? whole(batch) : copyOf(batch, newHorizon);
+    }
+
+    private boolean stays(RecordBatch batch, RecordReader record) {
+        if (batch.isControl() || record.offset() > lastOffsets.latestOffset()) {
+            return true;
+        }
+        ByteBuffer key = record.key();
+        if (key == null || record.offset() < lastOffsets.offsetOf(key)) {
+            return false;
+        }
+        return record.value() != null || !round.isOver(batch, record.offset());
+    }
+
+    private ByteBuffer copyOf(RecordBatch batch, boolean newHorizon) throws CorruptRecordException {
+        Compression compression = Compression.ofId(batch.compressionId()).orElse(Compression.NONE);
+        RecordBatchBuilder copy = new RecordBatchBuilder(compression, Compression.DEFAULT_LEVEL).like(batch);
+        if (newHorizon) {
+            copy.deleteHorizon(round.nowMs + round.deleteRetentionMs);
+        }
+        try (RecordReader reader = RecordReader.open(batch)) {
+            while (reader.next()) {
+                if (stays(batch, reader)) {
+                    copy.append(reader);
+                }
+            }
+        }
+        return copy.build();
+    }
+
+    private @Nullable ByteBuffer emptyOrNothing(RecordBatch batch) {
+        boolean endsRound = batch.nextOffset() == round.endOffset;
+        return endsRound || round.lastWrites.mustKeep(batch) ? RecordBatchBuilder.emptyOf(batch) : null;
+    }
+
+    private static ByteBuffer whole(RecordBatch batch) {
+        return batch.bytes();
+    }
+}

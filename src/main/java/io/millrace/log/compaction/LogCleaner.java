@@ -1,0 +1,214 @@
+package io.millrace.log.compaction;
+
+import io.millrace.common.AbortedTransaction;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
+import io.millrace.log.CleanableSegment;
+import io.millrace.log.CleanedSegment;
+import io.millrace.log.PartitionLog;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Compacts a log: maps each key in the dirty part to its latest offset, then copies the retained records into new
+ * segments.
+ *
+ * <p>Only the owner may modify a log, so there are three steps: {@link CleaningPolicy#plan} on the owner, {@link
+ * #clean} on any worker, and {@link #install} on the owner again. Holds one offset map and one batch in memory.
+ * Confined to its worker.
+ */
+public final class LogCleaner {
+    private final long mapBytes;
+    private final BooleanSupplier stopping;
+
+    /**
+     * Creates a cleaner that compacts one log at a time.
+     *
+     * @param mapBytes the maximum size of the offset map ({@code log.cleaner.dedupe.buffer.size}); if a log has more
+     *     keys, the round ends early and the next one resumes there
+     * @param stopping polled before each batch; once it is true, the work ends with {@link Stopped}
+     */
+    public LogCleaner(long mapBytes, BooleanSupplier stopping) {
+        this.mapBytes = mapBytes;
+        this.stopping = stopping;
+    }
+
+    /** The compaction was aborted. Its files are deleted, and readers see no change. */
+    public static final class Stopped extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Stopped() {
+            super("compaction was aborted because the broker is shutting down");
+        }
+    }
+
+    private void failIfStopping() throws Stopped {
+        if (stopping.getAsBoolean()) {
+            throw new Stopped();
+        }
+    }
+
+    /**
+     * Cleaned segments that are ready to replace their sources. Confined to one thread at a time.
+     *
+     * @param firstDirtyOffset where the next round starts once all are installed
+     */
+    public record Cleaned(List<CleanedSegment> segments, long firstDirtyOffset) {}
+
+    /** Executes a plan. Reads and writes files, but changes nothing that readers see. */
+    public Cleaned clean(CleaningPlan plan) throws IOException, CorruptRecordException {
+        long dirtyCount = plan.endOffset() - plan.firstDirtyOffset();
+        KeyOffsetMap map = new KeyOffsetMap(Math.min(mapBytes, KeyOffsetMap.bytesFor(dirtyCount)));
+        learn(plan, map);
+        long endOffset = map.latestOffset() + 1;
+        if (endOffset <= plan.firstDirtyOffset()) {
+            throw new IOException("The keys of a single batch in " + plan.log().topicPartition()
+                    + " do not fit in the dedupe buffer of " + mapBytes
+                    + " bytes. Increase log.cleaner.dedupe.buffer.size.");
+        }
+        return new Cleaned(copy(plan, map, endOffset), endOffset);
+    }
+
+    private void learn(CleaningPlan plan, KeyOffsetMap map) throws IOException, CorruptRecordException {
+        TransactionTracker transactions =
+                new TransactionTracker(plan.log().abortedTransactions(plan.firstDirtyOffset(), plan.endOffset()));
+        for (CleanableSegment segment : plan.segments()) {
+            if (segment.endOffset() <= plan.firstDirtyOffset()) {
+                continue;
+            }
+            boolean[] full = {false};
+            segment.forEach(batch -> {
+                failIfStopping();
+                if (batch.lastOffset() < plan.firstDirtyOffset()) {
+                    return true;
+                }
+                full[0] = !learn(batch, transactions, map);
+                if (!full[0]) {
+                    map.latestOffset(batch.lastOffset());
+                }
+                return !full[0];
+            });
+            if (full[0]) {
+                return;
+            }
+            map.latestOffset(segment.endOffset() - 1);
+        }
+    }
+
+    /** Returns false if the map is full, in which case the round ends before this batch. */
+    private static boolean learn(RecordBatch batch, TransactionTracker transactions, KeyOffsetMap map)
+            throws CorruptRecordException {
+        if (batch.isControl()) {
+            transactions.isOfNothing(batch);
+            return true;
+        }
+        if (transactions.isAborted(batch)) {
+            return true;
+        }
+        try (RecordReader reader = RecordReader.open(batch)) {
+            while (reader.next()) {
+                ByteBuffer key = reader.key();
+                if (key != null && !map.put(key, reader.offset())) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private List<CleanedSegment> copy(CleaningPlan plan, KeyOffsetMap map, long endOffset)
+            throws IOException, CorruptRecordException {
+        TransactionTracker transactions = new TransactionTracker(
+                plan.log().abortedTransactions(plan.segments().get(0).baseOffset(), plan.endOffset()));
+        BatchFilter filter = new BatchFilter(
+                map,
+                new BatchFilter.Round(
+                        plan.lastWrites(),
+                        endOffset,
+                        plan.heldByAll(),
+                        plan.config().deleteRetentionMs(),
+                        plan.nowMs()));
+        List<CleanedSegment> outputs = new ArrayList<>();
+        boolean whole = false;
+        try {
+            for (List<CleanableSegment> group : groups(plan, endOffset)) {
+                CleanedSegment output = plan.log().swap().begin(group);
+                outputs.add(output);
+                for (CleanableSegment source : group) {
+                    source.forEach(batch -> copy(batch, filter, transactions, output));
+                }
+                output.finish();
+            }
+            whole = true;
+            return outputs;
+        } finally {
+            if (!whole) {
+                discard(outputs);
+            }
+        }
+    }
+
+    private boolean copy(RecordBatch batch, BatchFilter filter, TransactionTracker transactions, CleanedSegment output)
+            throws IOException, CorruptRecordException {
+        failIfStopping();
+        ByteBuffer kept = filter.filter(batch, transactions);
+        if (kept != null) {
+            output.append(kept);
+        }
+        AbortedTransaction endedAbort = transactions.endedAbort();
+        if (endedAbort != null) {
+            output.append(endedAbort);
+        }
+        return true;
+    }
+
+    /** Groups the segments up to {@code endOffset} so that each group fits in one segment. */
+    private static List<List<CleanableSegment>> groups(CleaningPlan plan, long endOffset) {
+        List<List<CleanableSegment>> groups = new ArrayList<>();
+        List<CleanableSegment> group = new ArrayList<>();
+        long groupBytes = 0;
+        for (CleanableSegment segment : plan.segments()) {
+            if (segment.baseOffset() >= endOffset) {
+                break;
+            }
+            boolean fits = group.isEmpty()
+                    || (groupBytes + segment.sizeBytes() <= plan.config().segmentBytes()
+                            && segment.endOffset() - group.get(0).baseOffset() <= Integer.MAX_VALUE);
+            if (!fits) {
+                groups.add(group);
+                group = new ArrayList<>();
+                groupBytes = 0;
+            }
+            group.add(segment);
+            groupBytes += segment.sizeBytes();
+        }
+        if (!group.isEmpty()) {
+            groups.add(group);
+        }
+        return groups;
+    }
+
+    private static void discard(List<CleanedSegment> outputs) throws IOException {
+        for (CleanedSegment output : outputs) {
+            output.discard();
+        }
+    }
+
+    /**
+     * Swaps in the cleaned segments. Called by the log's owner.
+     *
+     * @return false if a source was deleted in the meantime; the log is intact, and the next round starts where this
+     *     one did
+     */
+    public static boolean install(PartitionLog log, Cleaned cleaned) throws IOException {
+        boolean all = true;
+        for (CleanedSegment segment : cleaned.segments()) {
+            all &= log.swap().replace(segment);
+        }
+        return all;
+    }
+}

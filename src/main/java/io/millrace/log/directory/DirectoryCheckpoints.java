@@ -1,0 +1,118 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.file.CheckpointFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The content of one log directory's checkpoint files: each log's recovery point, log start offset (unless 0) and high
+ * watermark. Populated by one thread, then read-only.
+ */
+final class DirectoryCheckpoints {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryCheckpoints.class);
+
+    private final Map<TopicPartition, Long> recoveryPoints;
+    private final Map<TopicPartition, Long> logStartOffsets;
+    private final Map<TopicPartition, Long> highWatermarks;
+
+    DirectoryCheckpoints() {
+        this(new HashMap<>(), new HashMap<>(), new HashMap<>());
+    }
+
+    private DirectoryCheckpoints(
+            Map<TopicPartition, Long> recoveryPoints,
+            Map<TopicPartition, Long> logStartOffsets,
+            Map<TopicPartition, Long> highWatermarks) {
+        this.recoveryPoints = recoveryPoints;
+        this.logStartOffsets = logStartOffsets;
+        this.highWatermarks = highWatermarks;
+    }
+
+    /** Reads the files in {@code directory}. A corrupt file is treated as empty. */
+    static DirectoryCheckpoints read(Path directory) throws IOException {
+        return new DirectoryCheckpoints(
+                read(directory, CheckpointFile.RECOVERY_POINT, "all logs are scanned in full"),
+                read(directory, CheckpointFile.LOG_START_OFFSET, "deleted records may reappear"),
+                read(directory, CheckpointFile.HIGH_WATERMARK, "high watermarks are determined from the replicas"));
+    }
+
+    private static Map<TopicPartition, Long> read(Path directory, String name, String without) throws IOException {
+        try {
+            return CheckpointFile.readOffsets(directory.resolve(name));
+        } catch (CheckpointFile.Damaged damaged) {
+            LOG.warn("Ignoring a corrupt checkpoint file, so {}: {}", without, damaged.getMessage());
+            return Map.of();
+        }
+    }
+
+    /** Writes the files whose content differs from {@code before}. */
+    void write(Path directory, DirectoryCheckpoints before) throws IOException {
+        write(directory, CheckpointFile.RECOVERY_POINT, recoveryPoints, before.recoveryPoints);
+        write(directory, CheckpointFile.LOG_START_OFFSET, logStartOffsets, before.logStartOffsets);
+        write(directory, CheckpointFile.HIGH_WATERMARK, highWatermarks, before.highWatermarks);
+    }
+
+    private static void write(
+            Path directory, String name, Map<TopicPartition, Long> now, Map<TopicPartition, Long> before)
+            throws IOException {
+        if (!now.equals(before)) {
+            CheckpointFile.writeOffsets(directory.resolve(name), now);
+        }
+    }
+
+    /** Returns a copy with the current log start offsets of {@code logs}. */
+    DirectoryCheckpoints withStartsOf(Collection<PartitionLog> logs) {
+        DirectoryCheckpoints next =
+                new DirectoryCheckpoints(recoveryPoints, new HashMap<>(logStartOffsets), highWatermarks);
+        logs.forEach(log -> next.putStart(log.topicPartition(), log.logStartOffset()));
+        return next;
+    }
+
+    void add(PartitionLog log) {
+        put(log.topicPartition(), log.takeRecoveryPoint(), log.logStartOffset(), log.highWatermark());
+    }
+
+    /** Copies a partition's entries from {@code known}. */
+    void keep(TopicPartition partition, DirectoryCheckpoints known) {
+        put(partition, known.recoveryPoint(partition), known.logStartOffset(partition), known.highWatermark(partition));
+    }
+
+    private void put(TopicPartition partition, long recoveryPoint, long logStartOffset, long highWatermark) {
+        recoveryPoints.put(partition, recoveryPoint);
+        highWatermarks.put(partition, highWatermark);
+        putStart(partition, logStartOffset);
+    }
+
+    private void putStart(TopicPartition partition, long offset) {
+        if (offset > 0) {
+            logStartOffsets.put(partition, offset);
+        } else {
+            logStartOffsets.remove(partition);
+        }
+    }
+
+    boolean contains(TopicPartition partition) {
+        return recoveryPoints.containsKey(partition)
+                || logStartOffsets.containsKey(partition)
+                || highWatermarks.containsKey(partition);
+    }
+
+    long recoveryPoint(TopicPartition partition) {
+        return recoveryPoints.getOrDefault(partition, 0L);
+    }
+
+    long logStartOffset(TopicPartition partition) {
+        return logStartOffsets.getOrDefault(partition, 0L);
+    }
+
+    long highWatermark(TopicPartition partition) {
+        return highWatermarks.getOrDefault(partition, 0L);
+    }
+}

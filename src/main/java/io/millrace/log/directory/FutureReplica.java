@@ -1,0 +1,286 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.Invariants;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.log.LeaderEpochCache;
+import io.millrace.log.LogPosition;
+import io.millrace.log.LogState;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.PartitionMetadataFile;
+import io.millrace.log.segment.LogSegment;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * The growing copy of a log that is moving to another log directory. As in Kafka, its directory is named {@code
+ * <topic>-<n>.<id>-future}. Its segments are byte-identical to the source's.
+ *
+ * <p>Confined to one worker during {@link #follow}, then to the partition's owner for the final step. Any thread may
+ * query progress or cancel. Invariant: the copy holds only bytes that the log has published.
+ */
+public final class FutureReplica {
+    /** Holds the partition's name from the start of the move, so that the move can be resumed after a restart. */
+    static final String PARTITION_FILE = "millrace-move";
+
+    /** Marks the copy as complete. It holds the partition's name, which may be truncated in the directory name. */
+    static final String COMPLETE_FILE = "millrace-move-complete";
+
+    /** The most that the owner may copy in the final step, during which appends wait. */
+    private static final long LAST_STEP_BYTES = 4 << 20;
+
+    private static final long CHUNK_BYTES = 8 << 20;
+
+    private final PartitionLog log;
+    private final LogDirectory target;
+    private final Path directory;
+    private final Map<Long, CopiedSegment> copied = new HashMap<>();
+    private final AtomicLong copiedBytes = new AtomicLong();
+    private final long truncations;
+    private volatile long endOffset;
+    private volatile boolean cancelled;
+    private volatile boolean complete;
+
+    /** The copy progress of one segment. */
+    private record CopiedSegment(LogSegment source, int bytes, boolean withCompanions) {}
+
+    /** Creates an empty copy and its directory. */
+    FutureReplica(PartitionLog log, LogDirectory target, Path directory) throws IOException {
+        this.log = log;
+        this.target = target;
+        this.directory = directory;
+        this.truncations = log.parts().state().truncations();
+        try {
+            Files.createDirectory(directory);
+        } catch (FileAlreadyExistsException leftover) {
+            throw new IOException(directory + " already exists; remove it", leftover);
+        }
+        writeName(PARTITION_FILE);
+    }
+
+    private void writeName(String file) throws IOException {
+        byte[] name = log.topicPartition().toString().getBytes(StandardCharsets.UTF_8);
+        FileReplacement.write(directory.resolve(file), ByteBuffer.wrap(name), FileReplacement.Durability.FULL);
+    }
+
+    public PartitionLog log() {
+        return log;
+    }
+
+    /** Directory of {@code log.dirs} that the log moves to. */
+    public Path target() {
+        return target.path();
+    }
+
+    /** Bytes of records copied. Any thread. */
+    public long sizeBytes() {
+        return copiedBytes.get();
+    }
+
+    /** Returns the offset up to which the log has been copied. Any thread. */
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /** Requests that copying stop. Any thread. */
+    public void cancel() {
+        cancelled = true;
+    }
+
+    public boolean isCancelled() {
+        return cancelled;
+    }
+
+    /** Returns whether the copy is complete, so that crash recovery could switch to it. Any thread. */
+    boolean isComplete() {
+        return complete;
+    }
+
+    LogDirectory targetDirectory() {
+        return target;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /** Returns whether the remainder is small enough for the owner to copy. */
+    boolean isNear() {
+        return log.sizeBytes() - copiedBytes.get() <= LAST_STEP_BYTES;
+    }
+
+    /**
+     * Copies and fsyncs the data that the log has published since the last call.
+     *
+     * @param maxBytes the most to copy
+     * @throws IOException if either directory failed, or the move was canceled
+     */
+    public void follow(long maxBytes) throws IOException {
+        failIfCancelled();
+        long stopAtBytes = maxBytes > Long.MAX_VALUE / 2 ? Long.MAX_VALUE / 2 : copiedBytes.get() + maxBytes;
+        LogState state = log.parts().state();
+        LogPosition logEnd = state.logEnd();
+        List<LogSegment> segments = state.segments().list();
+        forgetGone(segments);
+        for (LogSegment segment : segments) {
+            if (segment.baseOffset() <= logEnd.segmentBaseOffset()) {
+                boolean active = segment.baseOffset() == logEnd.segmentBaseOffset();
+                int whole = active ? logEnd.position() : segment.records().sizeBytes();
+                int present = copied.getOrDefault(segment.baseOffset(), new CopiedSegment(segment, 0, false))
+                        .bytes();
+                int limit = (int) Math.min(whole, present + stopAtBytes - copiedBytes.get());
+                copy(state, segment, limit, !active && limit == whole);
+                if (limit < whole) {
+                    return;
+                }
+            }
+        }
+        endOffset = logEnd.offset();
+    }
+
+    /** Copies the remaining records and state files and marks the copy as complete. Runs on the owner's context. */
+    void complete() throws IOException {
+        LogState state = log.parts().state();
+        if (state.truncations() != truncations) {
+            throw new IOException(log.topicPartition() + " was truncated during the move; request the move again");
+        }
+        state.segments().active().persistIndexes();
+        state.forceTransactions();
+        state.snapshotEvictedProducers();
+        follow(Long.MAX_VALUE);
+        for (LogSegment segment : state.segments().list()) {
+            CopiedSegment copy = Objects.requireNonNull(copied.get(segment.baseOffset()), "segment not copied");
+            Invariants.check(
+                    copy.source() == segment
+                            && copy.bytes() == segment.records().sizeBytes(),
+                    "segment %d was not copied completely",
+                    segment.baseOffset());
+            copyCompanions(segment, copy);
+        }
+        copyState(state.directory());
+        writeName(COMPLETE_FILE);
+        complete = true;
+    }
+
+    private void forgetGone(List<LogSegment> segments) throws IOException {
+        Set<LogSegment> present = new HashSet<>(segments);
+        for (CopiedSegment copy : List.copyOf(copied.values())) {
+            if (!present.contains(copy.source())) {
+                for (String suffix : LogFiles.OF_SEGMENT) {
+                    Files.deleteIfExists(LogFiles.of(directory, copy.source().baseOffset(), suffix));
+                }
+                copied.remove(copy.source().baseOffset());
+                copiedBytes.addAndGet(-copy.bytes());
+            }
+        }
+    }
+
+    private void copy(LogState state, LogSegment segment, int limit, boolean sealed) throws IOException {
+        CopiedSegment known = copied.getOrDefault(segment.baseOffset(), new CopiedSegment(segment, 0, false));
+        if (known.bytes() < limit || !copied.containsKey(segment.baseOffset())) {
+            if (!segment.records().retain()) {
+                return; // Deleted concurrently; the next pass will not list it.
+            }
+            try {
+                append(segment, known.bytes(), limit);
+            } catch (NoSuchFileException renamed) {
+                if (state.segments().contains(segment)) {
+                    throw renamed;
+                }
+                return;
+            } finally {
+                segment.records().release();
+            }
+            known = new CopiedSegment(segment, limit, false);
+            copied.put(segment.baseOffset(), known);
+        }
+        if (sealed) {
+            copyCompanions(segment, known);
+        }
+    }
+
+    private void append(LogSegment segment, int from, int limit) throws IOException {
+        Path file = inCopy(segment.records().path());
+        endOffset = Math.max(endOffset, segment.baseOffset());
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            out.truncate(from).position(from);
+            long position = from;
+            while (position < limit) {
+                failIfCancelled();
+                long count = segment.records().transferTo(position, Math.min(CHUNK_BYTES, limit - position), out);
+                if (count <= 0) {
+                    throw new IOException(
+                            segment.records().path() + " ends at byte " + position + ", expected " + limit);
+                }
+                position += count;
+                copiedBytes.addAndGet(count);
+            }
+            out.force(true);
+        }
+    }
+
+    private void failIfCancelled() throws IOException {
+        if (cancelled) {
+            throw new IOException("the move of " + log.topicPartition() + " to " + target() + " was canceled");
+        }
+    }
+
+    /** Copies the indexes. A missing one is rebuilt by a later reader. */
+    private void copyCompanions(LogSegment segment, CopiedSegment known) throws IOException {
+        if (known.withCompanions()) {
+            return;
+        }
+        for (Path path : segment.indexes().paths()) {
+            copyIfThere(path);
+        }
+        Path records = segment.records().path();
+        if (Files.exists(records)) {
+            Files.setLastModifiedTime(inCopy(records), Files.getLastModifiedTime(records));
+        }
+        copied.put(segment.baseOffset(), new CopiedSegment(segment, known.bytes(), true));
+    }
+
+    /** Copies the producer snapshots, the leader epochs and the topic ID. */
+    private void copyState(Path home) throws IOException {
+        try (Stream<Path> files = Files.list(home)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (name.endsWith(LogFiles.SNAPSHOT)
+                        || name.equals(PartitionMetadataFile.FILE_NAME)
+                        || name.equals(LeaderEpochCache.FILE_NAME)) {
+                    copyIfThere(file);
+                }
+            }
+        }
+    }
+
+    private void copyIfThere(Path file) throws IOException {
+        Path copy = inCopy(file);
+        try {
+            Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+            FileReplacement.force(copy);
+        } catch (NoSuchFileException missing) {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    private Path inCopy(Path file) {
+        return directory.resolve(file.getFileName().toString());
+    }
+}

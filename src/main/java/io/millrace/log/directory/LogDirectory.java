@@ -1,0 +1,305 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.log.LogLoader;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.file.DeletionQueue;
+import io.millrace.log.file.DiskSpaceReserve;
+import io.millrace.log.file.LogFiles;
+import io.millrace.log.file.PartitionMetadataFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One directory of {@code log.dirs} that this process has locked, with its identity, partition directories, checkpoints
+ * and clean-shutdown marker.
+ *
+ * <p>Confined to its {@link LogManager}, which lets one thread at a time write checkpoints.
+ */
+public final class LogDirectory implements AutoCloseable {
+    static final String LOCK_FILE = ".lock";
+    static final String CLEAN_SHUTDOWN_FILE = ".kafka_cleanshutdown";
+    private static final String CLEAN_SHUTDOWN_TEXT = "{\"version\":0,\"brokerEpoch\":-1}";
+    private static final int MAX_NAME_BYTES = 255;
+    private static final Pattern PARTITION_NAME = Pattern.compile("(\\S+)-(\\d{1,10})");
+    private static final Pattern DELETED_NAME = Pattern.compile("\\S+-\\d+\\.\\S+" + LogFiles.DELETED_DIRECTORY);
+    private static final Pattern FUTURE_NAME = Pattern.compile("\\S+-\\d+\\.\\S+" + LogFiles.FUTURE_DIRECTORY);
+
+    private final Path path;
+    private final FileChannel lockChannel;
+    private final FileLock lock;
+    private final boolean stoppedCleanly;
+    private final DirectoryCheckpoints found;
+    /**
+     * Partitions that have been compacted, by this broker or by the Kafka broker that previously used the directory.
+     */
+    private final Set<TopicPartition> compacted;
+    /** The current content of the checkpoint files, used to skip unchanged writes. */
+    private volatile DirectoryCheckpoints written;
+
+    /** The number of partitions in this directory, used to place new ones. */
+    private final AtomicInteger partitionCount = new AtomicInteger();
+
+    private LogDirectory(
+            Path path,
+            FileChannel lockChannel,
+            FileLock lock,
+            boolean stoppedCleanly,
+            DirectoryCheckpoints found,
+            Set<TopicPartition> compacted) {
+        this.path = path;
+        this.lockChannel = lockChannel;
+        this.lock = lock;
+        this.stoppedCleanly = stoppedCleanly;
+        this.found = found;
+        this.compacted = compacted;
+        this.written = found;
+    }
+
+    /**
+     * Locks the directory, creating it if necessary, and reads its state. Deletes the clean-shutdown marker, which only
+     * a clean shutdown recreates.
+     *
+     * @throws StorageException if another process holds the lock
+     * @throws IOException if the directory is unusable
+     */
+    static LogDirectory open(Path path) throws IOException {
+        Files.createDirectories(path);
+        FileChannel channel =
+                FileChannel.open(path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            FileLock lock = tryLock(channel);
+            if (lock == null) {
+                throw inUse(path);
+            }
+            Path marker = path.resolve(CLEAN_SHUTDOWN_FILE);
+            boolean clean = Files.deleteIfExists(marker);
+            FileReplacement.force(path);
+            return new LogDirectory(
+                    path,
+                    channel,
+                    lock,
+                    clean,
+                    DirectoryCheckpoints.read(path),
+                    CleanerCheckpoint.load(path).partitions());
+        } catch (IOException | RuntimeException failed) {
+            channel.close();
+            throw failed;
+        }
+    }
+
+    static StorageException inUse(Path path) {
+        return new StorageException("Another process is using the log directory " + path.toAbsolutePath()
+                + ". Stop that process, or set log.dirs to a different directory.");
+    }
+
+    /** Returns whether another process holds the directory's lock. Does not create the directory. */
+    static boolean isLocked(Path path) throws IOException {
+        Path file = path.resolve(LOCK_FILE);
+        if (!Files.exists(file)) {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+                FileLock lock = tryLock(channel)) {
+            return lock == null;
+        }
+    }
+
+    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+        try {
+            return channel.tryLock();
+        } catch (OverlappingFileLockException sameProcess) {
+            return null;
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    boolean holds(PartitionLog log) {
+        return path.equals(log.directory().getParent());
+    }
+
+    AtomicInteger partitionCount() {
+        return partitionCount;
+    }
+
+    boolean stoppedCleanly() {
+        return stoppedCleanly;
+    }
+
+    LogLoader.Checkpoints checkpointsOf(TopicPartition topicPartition) {
+        return new LogLoader.Checkpoints(
+                found.recoveryPoint(topicPartition),
+                found.logStartOffset(topicPartition),
+                stoppedCleanly,
+                compacted.contains(topicPartition));
+    }
+
+    /** Returns the checkpoints as they were when the directory was opened. */
+    DirectoryCheckpoints found() {
+        return found;
+    }
+
+    Optional<MetaProperties> readIdentity() throws IOException {
+        return MetaProperties.read(path);
+    }
+
+    /**
+     * Removes partition directories whose creation was interrupted by a crash. They hold nothing, not even a topic ID.
+     * An existing topic recreates them, and a deleted topic must not be resurrected by them.
+     */
+    void removeUnmade() throws IOException {
+        for (Path child : directories()) {
+            if (parse(child.getFileName().toString()).isPresent() && isUnmade(child)) {
+                DeletionQueue.removeTree(child);
+            }
+        }
+    }
+
+    private static boolean isUnmade(Path partition) throws IOException {
+        if (Files.exists(partition.resolve(PartitionMetadataFile.FILE_NAME))) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(partition)) {
+            return files.allMatch(file -> file.getFileName().toString().startsWith(PartitionMetadataFile.FILE_NAME));
+        }
+    }
+
+    /** The partitions' directories, by partition. */
+    Map<TopicPartition, Path> partitions() throws IOException {
+        Map<TopicPartition, Path> found = new HashMap<>();
+        for (Path child : directories()) {
+            Optional<TopicPartition> partition = parse(child.getFileName().toString());
+            if (partition.isPresent() && !isKafkasMetadata(child)) {
+                found.put(partition.get(), child);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns whether this is the metadata log of an adopted Kafka directory, which must never be loaded, repaired or
+     * written.
+     */
+    public static boolean isKafkasMetadata(Path partition) throws IOException {
+        return partition.getFileName().toString().equals("__cluster_metadata-0")
+                && PartitionMetadataFile.read(partition)
+                        .orElse(TopicId.METADATA_RESERVED)
+                        .equals(TopicId.METADATA_RESERVED);
+    }
+
+    /** Directories of deleted partitions and of moves that did not finish. */
+    List<Path> leftovers() throws IOException {
+        return directories().stream()
+                .filter(child -> isLeftover(child.getFileName().toString()))
+                .toList();
+    }
+
+    /** Returns the directories of future replicas that were in progress when the broker stopped. */
+    List<Path> futures() throws IOException {
+        return directories().stream()
+                .filter(child ->
+                        FUTURE_NAME.matcher(child.getFileName().toString()).matches())
+                .toList();
+    }
+
+    private List<Path> directories() throws IOException {
+        try (Stream<Path> children = Files.list(path)) {
+            return children.filter(Files::isDirectory).toList();
+        }
+    }
+
+    private static boolean isLeftover(String name) {
+        return DELETED_NAME.matcher(name).matches() || FUTURE_NAME.matcher(name).matches();
+    }
+
+    /** Parses a directory name. Returns empty if it is not a partition directory. */
+    public static Optional<TopicPartition> parse(String name) {
+        Matcher matcher = PARTITION_NAME.matcher(name);
+        if (!matcher.matches() || isLeftover(name)) {
+            return Optional.empty();
+        }
+        long partition = Long.parseLong(matcher.group(2));
+        return partition > Integer.MAX_VALUE
+                ? Optional.empty()
+                : Optional.of(new TopicPartition(matcher.group(1), (int) partition));
+    }
+
+    /**
+     * Returns whether a checkpoint file still has an entry for the partition, which matters when the partition is
+     * recreated.
+     */
+    boolean remembers(TopicPartition topicPartition) {
+        return written.contains(topicPartition);
+    }
+
+    /** Returns the directory name for a deleted partition, within the file name length limit. */
+    static String deletedName(TopicPartition topicPartition, TopicId topicId) {
+        return name(topicPartition, topicId.toString(), LogFiles.DELETED_DIRECTORY);
+    }
+
+    /** Returns the directory name for a future replica, within the file name length limit. */
+    static String futureName(TopicPartition topicPartition, String uniqueId) {
+        return name(topicPartition, uniqueId, LogFiles.FUTURE_DIRECTORY);
+    }
+
+    private static String name(TopicPartition topicPartition, String id, String ending) {
+        String suffix = "-" + topicPartition.partition() + "." + id + ending;
+        String topic = topicPartition.topic();
+        return topic.substring(0, Math.min(topic.length(), MAX_NAME_BYTES - suffix.length())) + suffix;
+    }
+
+    /**
+     * Writes the checkpoints that changed since they were last written.
+     *
+     * @param logs the logs in this directory, which are notified of their checkpointed offsets
+     */
+    void checkpoint(DirectoryCheckpoints marks, Collection<PartitionLog> logs) throws IOException {
+        marks.write(path, written);
+        written = marks;
+        logs.forEach(log -> log.logStartRecorded(marks.logStartOffset(log.topicPartition())));
+    }
+
+    /** Checkpoints the log start offsets of this directory's logs, if any has changed. */
+    void checkpointLogStarts(Collection<PartitionLog> logs) throws IOException {
+        DirectoryCheckpoints marks = written.withStartsOf(logs);
+        DiskSpaceReserve.orWithSpare(
+                path, () -> checkpoint(marks, logs)); // Deleted records free disk space only after this.
+    }
+
+    /** Writes the clean-shutdown marker, which tells the next startup that every log is intact and durable. */
+    void markClean() throws IOException {
+        Path marker = path.resolve(CLEAN_SHUTDOWN_FILE);
+        Files.write(marker, CLEAN_SHUTDOWN_TEXT.getBytes(StandardCharsets.UTF_8));
+        FileReplacement.force(marker);
+        FileReplacement.force(path);
+    }
+
+    /** Releases the directory lock. */
+    @Override
+    public void close() throws IOException {
+        lock.release();
+        lockChannel.close();
+    }
+}

@@ -1,0 +1,391 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.Clock;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.log.LogEnvironment;
+import io.millrace.log.LogLoader;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.file.DeletionQueue;
+import io.millrace.log.file.DiskSpaceReserve;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.remote.ChunkFiles;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages all logs of this broker across its log directories. Locks the directories, loads and recovers their logs,
+ * creates and deletes logs, and writes the checkpoints.
+ *
+ * <p>Thread-safe because it uses concurrent maps. Each log that it returns belongs to that partition's owner.
+ */
+public final class LogManager implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LogManager.class);
+
+    private final LogEnvironment environment;
+    private final String clusterId;
+    private final List<LogDirectory> online;
+    private final List<LogDirState> offline;
+    private final List<Path> configured;
+    private final Map<TopicPartition, PartitionLog> logs;
+    /** Logs that could not be opened. Their checkpoint entries are kept until they can be. */
+    private final Map<TopicPartition, LogDirectory> unreadable;
+    /** Serializes checkpoints by the timer, log creation and close. They are rare and take milliseconds. */
+    private final ReentrantLock checkpointLock = new ReentrantLock();
+
+    private final LogMoves moves;
+
+    private LogManager(
+            LogEnvironment environment,
+            String clusterId,
+            OpenedLogDirectories directories,
+            ParallelLogLoader loaded,
+            Map<TopicPartition, Path> interruptedMoves) {
+        this.environment = environment;
+        this.clusterId = clusterId;
+        this.online = directories.online();
+        this.offline = directories.offline();
+        this.configured = directories.configured();
+        this.logs = loaded.logs();
+        this.unreadable = loaded.unreadable();
+        this.moves = new LogMoves(environment, online, interruptedMoves);
+    }
+
+    /**
+     * Locks and loads every directory of {@code log.dirs}. An unreadable directory is marked offline with a reason;
+     * this method fails if all are offline.
+     *
+     * @param topicConfigs returns the effective config of a topic by name, for the logs found on disk
+     * @throws StorageException with a user-facing message, if a directory is locked by another process, is not
+     *     writable, or holds another broker's data
+     */
+    public static LogManager open(BrokerConfig config, Function<String, TopicConfig> topicConfigs, Clock clock)
+            throws StorageException {
+        return open(config, topicConfigs, clock, FileOpener.SYSTEM);
+    }
+
+    /** As {@link #open(BrokerConfig, Function, Clock)}, within a broker's heap limits, and with the cluster's ID if it is known. */
+    public static LogManager open(
+            BrokerConfig config,
+            Function<String, TopicConfig> topicConfigs,
+            Clock clock,
+            HeapBudget heap,
+            Optional<String> clusterId)
+            throws StorageException {
+        return open(
+                config,
+                topicConfigs,
+                LogEnvironment.create(clock, FileOpener.SYSTEM, config.producerIdExpirationMs(), heap),
+                clusterId);
+    }
+
+    /** As {@link #open(BrokerConfig, Function, Clock)}, with a custom opener for segment files. */
+    public static LogManager open(
+            BrokerConfig config, Function<String, TopicConfig> topicConfigs, Clock clock, FileOpener opener)
+            throws StorageException {
+        return open(
+                config,
+                topicConfigs,
+                LogEnvironment.create(clock, opener, config.producerIdExpirationMs()),
+                Optional.empty());
+    }
+
+    private static LogManager open(
+            BrokerConfig config,
+            Function<String, TopicConfig> topicConfigs,
+            LogEnvironment environment,
+            Optional<String> clusterId)
+            throws StorageException {
+        OpenedLogDirectories directories = OpenedLogDirectories.open(config.logDirs());
+        try {
+            for (LogDirectory directory : directories.online()) {
+                DiskSpaceReserve.giveToStart(directory.path());
+            }
+            String settled = NodeIdentity.settle(directories.online(), config.nodeId(), clusterId);
+            Map<TopicPartition, Path> interrupted = LogMoves.settle(directories.online());
+            for (LogDirectory directory : directories.online()) {
+                directory.removeUnmade();
+                for (Path leftover : directory.leftovers()) {
+                    environment.deletions().add(leftover, 0);
+                }
+            }
+            ParallelLogLoader load = new ParallelLogLoader(environment, topicConfigs);
+            load.load(directories.online(), config.numRecoveryThreadsPerDataDir());
+            LogManager manager = new LogManager(environment, settled, directories, load, interrupted);
+            environment.checkpoints().writers(manager::checkpoint, manager::checkpointLogStarts);
+            manager.checkpoint();
+            return manager;
+        } catch (StorageException refused) {
+            directories.close();
+            throw refused;
+        } catch (IOException failed) {
+            directories.close();
+            throw new StorageException(
+                    "Cannot load the logs in " + config.logDirs() + ": " + FileErrorMessages.of(failed)
+                            + ". Check the disk and the file permissions.",
+                    failed);
+        }
+    }
+
+    /** Returns the cluster ID in {@code meta.properties}, which is written at the first startup. */
+    public String clusterId() {
+        return clusterId;
+    }
+
+    /** Returns whether every directory was shut down cleanly, so that none needed recovery. */
+    public boolean stoppedCleanly() {
+        return online.stream().allMatch(LogDirectory::stoppedCleanly);
+    }
+
+    public Collection<PartitionLog> logs() {
+        return Collections.unmodifiableCollection(logs.values());
+    }
+
+    public Optional<PartitionLog> log(TopicPartition topicPartition) {
+        return Optional.ofNullable(logs.get(topicPartition));
+    }
+
+    /** Cache files of tiered storage, which share the limit on open files with the logs. */
+    public ChunkFiles chunkFiles() {
+        return new ChunkFiles(environment.files());
+    }
+
+    /** Moves between log directories. */
+    public LogMoves moves() {
+        return moves;
+    }
+
+    /** Creates the log in the online directory with the fewest partitions, or returns the existing log. */
+    public PartitionLog create(TopicPartition topicPartition, TopicId topicId, TopicConfig config) throws IOException {
+        PartitionLog present = logs.get(topicPartition);
+        if (present != null) {
+            adopt(present, topicId);
+            present.updateConfig(config);
+            return present;
+        }
+        if (unreadable.containsKey(topicPartition)) {
+            throw new StorageException("The log of " + topicPartition + " in "
+                    + unreadable.get(topicPartition).path()
+                    + " could not be opened at startup. See the broker log for the cause, then repair the partition"
+                    + " and restart the broker.");
+        }
+        LogDirectory directory = takePlace();
+        try {
+            if (directory.remembers(topicPartition)) {
+                checkpoint(); // Otherwise, after a crash, the entries of a deleted log of this name would apply to the
+                // new one.
+            }
+            PartitionLog created = LogLoader.create(
+                    environment, topicPartition, topicId, directory.path().resolve(topicPartition.toString()), config);
+            logs.put(topicPartition, created);
+            return created;
+        } catch (IOException | RuntimeException failed) {
+            directory.partitionCount().decrementAndGet();
+            throw failed;
+        }
+    }
+
+    /**
+     * Picks a directory and counts the log before it is created, so that concurrent creations do not all pick the same
+     * one.
+     */
+    private LogDirectory takePlace() {
+        while (true) {
+            LogDirectory emptiest = online.get(0);
+            int fewest = Integer.MAX_VALUE;
+            for (LogDirectory directory : online) {
+                int count = directory.partitionCount().get();
+                if (count < fewest) {
+                    emptiest = directory;
+                    fewest = count;
+                }
+            }
+            if (emptiest.partitionCount().compareAndSet(fewest, fewest + 1)) {
+                return emptiest;
+            }
+        }
+    }
+
+    private static void adopt(PartitionLog log, TopicId topicId) throws IOException {
+        if (log.topicId().equals(TopicId.ZERO)) {
+            log.adopt(topicId);
+        } else if (!log.topicId().equals(topicId)) {
+            throw new StorageException(log.directory() + " contains the log of topic ID " + log.topicId()
+                    + ", but the topic with this name has ID " + topicId
+                    + ". Move the directory out of the log directory.");
+        }
+    }
+
+    /** Renames the directory at once ({@code -delete}) and removes it after {@code file.delete.delay.ms}. */
+    public void delete(TopicPartition topicPartition) throws IOException {
+        PartitionLog log = logs.get(topicPartition);
+        if (log == null) {
+            return;
+        }
+        moves.find(topicPartition).ifPresent(FutureReplica::cancel);
+        Path directory = log.directory();
+        Path renamed = directory.resolveSibling(LogDirectory.deletedName(topicPartition, log.topicId()));
+        DeletionQueue.removeTree(renamed); // Left by an earlier log without a topic ID.
+        Files.move(directory, renamed, StandardCopyOption.ATOMIC_MOVE);
+        logs.remove(topicPartition);
+        directoryOf(log).partitionCount().decrementAndGet();
+        environment.deletions().forget(directory);
+        environment.deletions().add(renamed, log.config().fileDeleteDelayMs());
+        log.parts().state().directory(renamed);
+        log.abandon();
+    }
+
+    /**
+     * Makes all log deletions so far durable. Until then the record of a deletion must be kept, because startup treats
+     * an unknown log as a topic.
+     */
+    public void settleDeletions() throws IOException {
+        for (LogDirectory directory : online) {
+            FileReplacement.force(directory.path());
+        }
+    }
+
+    private LogDirectory directoryOf(PartitionLog log) {
+        return online.stream()
+                .filter(directory -> directory.holds(log))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** State of each directory of {@code log.dirs}, in that order. */
+    public List<LogDirState> directories() {
+        List<LogDirState> states = new ArrayList<>(offline);
+        online.forEach(directory -> states.add(stateOf(directory)));
+        states.sort(Comparator.comparingInt(state -> configured.indexOf(state.path())));
+        return states;
+    }
+
+    private static LogDirState stateOf(LogDirectory directory) {
+        File place = directory.path().toFile();
+        long totalBytes = place.getTotalSpace();
+        if (totalBytes > 0) {
+            return new LogDirState(directory.path(), totalBytes, place.getUsableSpace(), Optional.empty());
+        }
+        try { // Reads the mount table, and throws with the cause if the directory is unavailable.
+            FileStore store = Files.getFileStore(directory.path());
+            return new LogDirState(directory.path(), store.getTotalSpace(), store.getUsableSpace(), Optional.empty());
+        } catch (IOException unreadable) {
+            return new LogDirState(directory.path(), -1, -1, Optional.of(unreadable.toString()));
+        }
+    }
+
+    /** Writes the checkpoints of every directory; called by a timer and on close. */
+    public void checkpoint() throws IOException {
+        checkpointLock.lock();
+        try {
+            long backlogBytes = environment.backlog().bytes();
+            for (LogDirectory directory : online) {
+                DirectoryCheckpoints marks = new DirectoryCheckpoints();
+                List<PartitionLog> held = logsIn(directory);
+                held.forEach(marks::add);
+                moves.all().stream()
+                        .filter(move -> move.isComplete() && move.targetDirectory() == directory)
+                        .forEach(move -> marks.add(move.log()));
+                unreadable.forEach((partition, of) -> {
+                    if (of == directory) {
+                        marks.keep(partition, directory.found());
+                    }
+                });
+                directory.checkpoint(marks, held);
+                DiskSpaceReserve.keepSpare(directory.path());
+            }
+            environment.backlog().recorded(backlogBytes);
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    /** Checkpoints only the log start offsets, because a request is waiting. */
+    private void checkpointLogStarts() throws IOException {
+        checkpointLock.lock();
+        try {
+            for (LogDirectory directory : online) {
+                directory.checkpointLogStarts(logsIn(directory));
+            }
+        } finally {
+            checkpointLock.unlock();
+        }
+    }
+
+    private List<PartitionLog> logsIn(LogDirectory directory) {
+        return logs.values().stream().filter(directory::holds).toList();
+    }
+
+    /**
+     * Checkpoints early if much data was flushed since the last checkpoint, to keep crash recovery short. Called by a
+     * timer.
+     */
+    public void checkpointLargeBacklog() throws IOException {
+        if (environment.backlog().isLarge()) {
+            checkpoint();
+        }
+    }
+
+    /** Removes renamed segments and directories whose delay has passed; called by a timer. */
+    public void deleteExpiredFiles() {
+        environment.deletions().drain();
+    }
+
+    /** Flushes every log, writes checkpoints and the clean-shutdown markers, releases the locks. */
+    @Override
+    public void close() throws IOException {
+        Set<LogDirectory> unclean = new HashSet<>();
+        for (PartitionLog log : logs.values()) {
+            try {
+                log.close();
+            } catch (IOException failed) {
+                unclean.add(directoryOf(log));
+                LOG.warn(
+                        "{} was not closed cleanly and will be checked at the next startup: {}",
+                        log.topicPartition(),
+                        failed.toString());
+            }
+        }
+        try {
+            checkpoint();
+            for (LogDirectory directory : online) {
+                if (!unclean.contains(directory)) {
+                    directory.markClean();
+                }
+            }
+        } finally {
+            for (LogDirectory directory : online) {
+                directory.close();
+            }
+        }
+    }
+
+    /**
+     * One directory of {@code log.dirs}. Immutable.
+     *
+     * @param offlineReason why it is not usable; empty while it is online
+     */
+    public record LogDirState(Path path, long totalBytes, long usableBytes, Optional<String> offlineReason) {}
+}

@@ -1,0 +1,206 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.TopicPartition;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.log.LogEnvironment;
+import io.millrace.log.LogLoader;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.file.DeletionQueue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks this broker's moves of logs between log directories, and replaces a log with its completed future replica.
+ *
+ * <p>Thread-safe because the map is concurrent. Only the partition's owner may call {@link #finish}.
+ *
+ * <p>The swap is crash-safe at every step: the copy is marked complete, the old directory is renamed for deletion, and
+ * the copy takes its name. At startup, a complete copy is promoted if its partition has no directory. Any other copy is
+ * deleted, and its move is reported so that it can be restarted.
+ */
+public final class LogMoves {
+    private static final Logger LOG = LoggerFactory.getLogger(LogMoves.class);
+
+    private final LogEnvironment environment;
+    private final List<LogDirectory> online;
+    private final Map<TopicPartition, FutureReplica> moves = new ConcurrentHashMap<>();
+    private final AtomicLong begun = new AtomicLong();
+    private final Map<TopicPartition, Path> interrupted;
+
+    /**
+     * Creates an instance with no moves in progress.
+     *
+     * @param interrupted the result of {@link #settle}
+     */
+    LogMoves(LogEnvironment environment, List<LogDirectory> online, Map<TopicPartition, Path> interrupted) {
+        this.environment = environment;
+        this.online = online;
+        this.interrupted = Map.copyOf(interrupted);
+    }
+
+    /**
+     * Promotes the complete copies of logs that were renamed for deletion before the broker stopped.
+     *
+     * @return the other moves, each with its target log directory; their copies are leftovers
+     */
+    static Map<TopicPartition, Path> settle(List<LogDirectory> online) throws IOException {
+        Map<TopicPartition, Path> interrupted = new HashMap<>();
+        for (LogDirectory directory : online) {
+            for (Path copy : directory.futures()) {
+                Optional<String> complete = nameIn(copy, FutureReplica.COMPLETE_FILE);
+                if (complete.isPresent() && !isPresent(complete.get(), online)) {
+                    LOG.info("{}: completing the move to {}", complete.get(), directory.path());
+                    FileReplacement.move(copy, directory.path().resolve(complete.get()));
+                } else {
+                    nameIn(copy, FutureReplica.PARTITION_FILE)
+                            .flatMap(LogDirectory::parse)
+                            .ifPresent(partition -> interrupted.put(partition, directory.path()));
+                }
+            }
+        }
+        return interrupted;
+    }
+
+    private static Optional<String> nameIn(Path copy, String file) throws IOException {
+        try {
+            return Optional.of(Files.readString(copy.resolve(file)));
+        } catch (NoSuchFileException without) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isPresent(String partition, List<LogDirectory> online) {
+        return online.stream()
+                .anyMatch(directory -> Files.exists(directory.path().resolve(partition)));
+    }
+
+    /** Returns the moves that the last shutdown or crash interrupted, each with its target log directory. */
+    public Map<TopicPartition, Path> interrupted() {
+        return interrupted;
+    }
+
+    /** Returns the moves in progress. */
+    public Collection<FutureReplica> all() {
+        return Collections.unmodifiableCollection(moves.values());
+    }
+
+    public Optional<FutureReplica> find(TopicPartition partition) {
+        return Optional.ofNullable(moves.get(partition));
+    }
+
+    /**
+     * Creates a future replica in another online directory.
+     *
+     * @throws IOException if the directory cannot accept it, or the log is already moving
+     */
+    public FutureReplica begin(PartitionLog log, Path target) throws IOException {
+        LogDirectory directory = online.stream()
+                .filter(candidate -> candidate.path().equals(target))
+                .findFirst()
+                .orElseThrow(() -> new IOException(target + " is not an online log directory"));
+        Path copy = directory.path().resolve(LogDirectory.futureName(log.topicPartition(), uniqueId()));
+        FutureReplica future = new FutureReplica(log, directory, copy);
+        if (moves.putIfAbsent(log.topicPartition(), future) != null) {
+            throw new IOException(log.topicPartition() + " is already being moved");
+        }
+        forgetOthers(future);
+        return future;
+    }
+
+    /**
+     * Unmarks the partition's leftover copies, which may remain until the next cleanup, so that their moves are not
+     * resumed.
+     */
+    private void forgetOthers(FutureReplica future) throws IOException {
+        String partition = future.log().topicPartition().toString();
+        for (LogDirectory directory : online) {
+            for (Path copy : directory.futures()) {
+                if (!copy.equals(future.directory())
+                        && nameIn(copy, FutureReplica.PARTITION_FILE).equals(Optional.of(partition))) {
+                    Files.deleteIfExists(copy.resolve(FutureReplica.PARTITION_FILE));
+                }
+            }
+        }
+    }
+
+    private String uniqueId() {
+        return Long.toHexString(environment.clock().nowMs()) + "-" + begun.incrementAndGet();
+    }
+
+    /** Ensures that a canceled move is not resumed after a restart. */
+    public void forget(FutureReplica future) throws IOException {
+        if (Files.deleteIfExists(future.directory().resolve(FutureReplica.PARTITION_FILE))) {
+            FileReplacement.force(future.directory());
+        }
+    }
+
+    /** Cancels a move and deletes its copy, which must not be in use. */
+    public void abandon(FutureReplica future) throws IOException {
+        moves.remove(future.log().topicPartition(), future);
+        forget(future);
+        DeletionQueue.removeTree(future.directory());
+    }
+
+    /**
+     * Copies the remainder and switches to the copy. Runs on the context of the partition's owner.
+     *
+     * @return false if too much remains to copy while appends wait; the copy must catch up further first
+     * @throws IOException if the move failed; the log stays in its directory
+     */
+    public boolean finish(FutureReplica future) throws IOException {
+        PartitionLog log = future.log();
+        if (!future.isNear() && !future.isCancelled()) {
+            return false;
+        }
+        future.complete();
+        // Includes the copy, or a crash after the rename would lose the log start offset.
+        environment.checkpoints().write();
+        Path home = log.directory();
+        Path former = home.resolveSibling(LogDirectory.deletedName(log.topicPartition(), log.topicId()));
+        Path next = future.target().resolve(log.topicPartition().toString());
+        DeletionQueue.removeTree(former);
+        exchange(future, home, former, next);
+        moves.remove(log.topicPartition(), future);
+        online.stream()
+                .filter(directory -> directory.path().equals(home.getParent()))
+                .forEach(directory -> directory.partitionCount().decrementAndGet());
+        future.targetDirectory().partitionCount().incrementAndGet();
+        environment.deletions().forget(home);
+        environment.deletions().add(former, log.config().fileDeleteDelayMs());
+        Files.deleteIfExists(next.resolve(FutureReplica.COMPLETE_FILE));
+        Files.deleteIfExists(next.resolve(FutureReplica.PARTITION_FILE));
+        environment.checkpoints().write();
+        LOG.info("{}: moved from {} to {}", log.topicPartition(), home.getParent(), future.target());
+        return true;
+    }
+
+    private void exchange(FutureReplica future, Path home, Path former, Path next) throws IOException {
+        PartitionLog log = future.log();
+        FileReplacement.move(home, former);
+        try {
+            FileReplacement.move(future.directory(), next);
+            LogLoader.Checkpoints whole =
+                    new LogLoader.Checkpoints(log.logEnd().offset(), log.logStartOffset(), true, false);
+            PartitionLog copy = new LogLoader(environment).load(log.topicPartition(), next, log.config(), whole);
+            log.relocate(copy, former);
+        } catch (IOException | RuntimeException failed) {
+            if (Files.exists(next)) {
+                FileReplacement.move(next, future.directory());
+            }
+            FileReplacement.move(former, home);
+            throw failed;
+        }
+    }
+}

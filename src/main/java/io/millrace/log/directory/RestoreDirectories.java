@@ -1,0 +1,101 @@
+package io.millrace.log.directory;
+
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.common.file.FileReplacement;
+import io.millrace.log.file.PartitionMetadataFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The log directories of a broker that has never run, while logs are restored into them. Confined to one thread. */
+public final class RestoreDirectories {
+    /** Marker file that exists until the restore completes. A restore that finds it starts over. */
+    private static final String UNFINISHED = "millrace-restore.unfinished";
+
+    /**
+     * Entries that do not make a directory non-empty. File systems create the first, and the others are hidden files
+     * that survive {@code rm *}.
+     */
+    private static final Set<String> WORTH_NOTHING =
+            Set.of("lost+found", LogDirectory.LOCK_FILE, LogDirectory.CLEAN_SHUTDOWN_FILE);
+
+    private final List<Path> paths;
+    private int logs;
+
+    public RestoreDirectories(List<Path> paths) {
+        this.paths = List.copyOf(paths);
+    }
+
+    /**
+     * Checks that no broker has used the directories.
+     *
+     * @throws StorageException if a directory is not empty
+     */
+    public void requireEmpty() throws IOException {
+        for (Path path : paths) {
+            if (Files.exists(path) && !Files.exists(path.resolve(UNFINISHED)) && !isEmpty(path)) {
+                throw new StorageException(path.toAbsolutePath()
+                        + " is not empty, but a restore requires empty directories. Move its contents elsewhere, or set"
+                        + " log.dirs to different directories.");
+            }
+        }
+    }
+
+    /**
+     * Prevents a broker from starting fresh in directories that were meant to receive a lost broker's records.
+     *
+     * @throws StorageException if a restore was interrupted
+     */
+    public static void requireFinished(List<Path> paths) throws StorageException {
+        for (Path path : paths) {
+            if (Files.exists(path.resolve(UNFINISHED))) {
+                throw new StorageException("A restore into " + path.toAbsolutePath()
+                        + " did not complete. Run 'millrace restore' again with the same settings, or empty the"
+                        + " directory to start without the restored data.");
+            }
+        }
+    }
+
+    private static boolean isEmpty(Path path) throws IOException {
+        try (Stream<Path> files = Files.list(path)) {
+            return files.allMatch(
+                    file -> WORTH_NOTHING.contains(file.getFileName().toString()));
+        }
+    }
+
+    public void begin() throws IOException {
+        for (Path path : paths) {
+            Files.createDirectories(path);
+            Files.deleteIfExists(path.resolve(LogDirectory.CLEAN_SHUTDOWN_FILE));
+            Files.write(path.resolve(UNFINISHED), new byte[0]);
+        }
+    }
+
+    /** Creates a partition directory to receive segments, choosing the log directory round-robin. */
+    public Path add(TopicPartition partition, TopicId topicId) throws IOException {
+        Path directory = Files.createDirectories(
+                paths.get(logs++ % paths.size()).resolve(partition.topic() + "-" + partition.partition()));
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path left : files.toList()) { // Left by an unfinished restore, which may have read different backups.
+                Files.delete(left);
+            }
+        }
+        PartitionMetadataFile.write(directory, topicId);
+        return directory;
+    }
+
+    /** Completes the restore by writing the cluster ID and node ID. */
+    public void finish(String clusterId, int nodeId) throws IOException {
+        SecureRandom random = new SecureRandom();
+        for (Path path : paths) {
+            new MetaProperties(clusterId, nodeId, TopicId.random(random).toString()).write(path);
+            Files.delete(path.resolve(UNFINISHED));
+            FileReplacement.force(path);
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.millrace.log.file;
+
+import io.millrace.common.Clock;
+import io.millrace.common.file.FileReplacement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Renamed files and directories that are deleted after {@code file.delete.delay.ms}, or immediately if the disk is low
+ * on space. Bounded by the number of files on disk.
+ *
+ * <p>Thread-safe because the queue is concurrent: owners add, and one timer drains.
+ */
+public final class DeletionQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(DeletionQueue.class);
+
+    private final PriorityBlockingQueue<Entry> entries =
+            new PriorityBlockingQueue<>(16, Comparator.comparingLong(Entry::dueMs));
+    private final Clock clock;
+
+    public DeletionQueue(Clock clock) {
+        this.clock = clock;
+    }
+
+    public void add(Path path, long delayMs) {
+        long nowMs = clock.monotonicMs();
+        if (delayMs > 0 && DiskSpaceReserve.runsShort(FileReplacement.directoryOf(path))) {
+            entries.add(new Entry(path, nowMs));
+            return;
+        }
+        long dueMs = delayMs > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + delayMs;
+        entries.add(new Entry(path, dueMs));
+    }
+
+    /** Drops all entries under {@code directory}, because the directory itself is being deleted. */
+    public void forget(Path directory) {
+        entries.removeIf(entry -> entry.path().startsWith(directory));
+    }
+
+    /** Deletes the entries that are due. A failure is logged, and the file is left for the next startup. */
+    public void drain() {
+        long nowMs = clock.monotonicMs();
+        for (Entry entry = entries.poll(); entry != null; entry = entries.poll()) {
+            if (entry.dueMs() > nowMs) {
+                entries.add(entry);
+                return;
+            }
+            try {
+                removeTree(entry.path());
+            } catch (IOException failed) {
+                LOG.warn(
+                        "Cannot delete {}: {}. The deletion is retried at the next startup. Check the file permissions.",
+                        entry.path(),
+                        failed.toString());
+            }
+        }
+    }
+
+    /** Deletes a file or directory recursively, ignoring missing ones. */
+    public static void removeTree(Path path) throws IOException {
+        if (Files.isDirectory(path)) {
+            for (Path child : children(path)) {
+                removeTree(child);
+            }
+        }
+        Files.deleteIfExists(path);
+    }
+
+    private static List<Path> children(Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.toList();
+        } catch (NoSuchFileException gone) {
+            return List.of();
+        }
+    }
+
+    private record Entry(Path path, long dueMs) {}
+}

@@ -1,0 +1,110 @@
+package io.millrace.log.file;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reserves disk space in a log directory with a few zero-filled files. On a full disk, one is deleted to allow a write
+ * that frees space, such as the log start offset checkpoint after records were deleted.
+ *
+ * <p>Stateless: the files on disk are the only state.
+ */
+public final class DiskSpaceReserve {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceReserve.class);
+    private static final String SPARE = "millrace-spare.";
+
+    /** More than one, because another writer may take the freed space first. */
+    private static final int SPARE_FILES = 4;
+
+    private static final int SPARE_BYTES = 256 << 10;
+
+    private static final long AMPLE_BYTES = 4L * SPARE_FILES * SPARE_BYTES;
+
+    /** A disk is low on space if both less than this and less than 10% is free. */
+    private static final long SHORT_BYTES = 4L << 30;
+
+    private DiskSpaceReserve() {}
+
+    /** A write that can be retried after a failure. */
+    public interface Writing {
+        void run() throws IOException;
+    }
+
+    /** Returns whether a disk is low on space or full. */
+    public static boolean runsShort(Path directory) {
+        File place = directory.toFile();
+        long usableBytes = place.getUsableSpace();
+        return usableBytes < SHORT_BYTES && usableBytes < place.getTotalSpace() / 10;
+    }
+
+    /** Runs a write. If it fails and a reserve file exists, deletes that file and retries. */
+    public static void orWithSpare(Path logDirectory, Writing writing) throws IOException {
+        try {
+            writing.run();
+        } catch (IOException full) {
+            if (!giveSpare(logDirectory)) {
+                throw full;
+            }
+            LOG.info("Log directory {} is full. Deleted a reserve file and retrying the write", logDirectory);
+            writing.run();
+        }
+    }
+
+    /**
+     * Releases the whole reserve if the disk is full. Crash recovery writes small files for each log, and there are no
+     * other writers yet.
+     */
+    public static void giveToStart(Path logDirectory) throws IOException {
+        if (logDirectory.toFile().getUsableSpace() < SPARE_FILES * (long) SPARE_BYTES) {
+            while (giveSpare(logDirectory)) {
+                LOG.info("Log directory {} is full. Deleted a reserve file to free space for startup", logDirectory);
+            }
+        }
+    }
+
+    private static boolean giveSpare(Path logDirectory) throws IOException {
+        for (int number = 0; number < SPARE_FILES; number++) {
+            if (Files.deleteIfExists(spare(logDirectory, number))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Recreates missing reserve files, unless the remaining space is needed, as it is by every log after a startup on a
+     * full disk.
+     */
+    public static void keepSpare(Path logDirectory) throws IOException {
+        if (logDirectory.toFile().getUsableSpace() < AMPLE_BYTES) {
+            return;
+        }
+        for (int number = 0; number < SPARE_FILES; number++) {
+            Path file = spare(logDirectory, number);
+            if (Files.exists(file) && Files.size(file) == SPARE_BYTES) {
+                continue;
+            }
+            try {
+                Files.write(
+                        file,
+                        new byte[SPARE_BYTES],
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE);
+            } catch (IOException full) {
+                LOG.debug("Log directory {} has only {} reserve files", logDirectory, number, full);
+                Files.deleteIfExists(file);
+                return;
+            }
+        }
+    }
+
+    private static Path spare(Path logDirectory, int number) {
+        return logDirectory.resolve(SPARE + number);
+    }
+}

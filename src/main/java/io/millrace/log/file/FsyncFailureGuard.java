@@ -1,0 +1,48 @@
+package io.millrace.log.file;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks fsync failures of one of a log's small files. After a failed fsync the kernel may drop the dirty pages and
+ * report success for the next one. No fsync therefore counts until the owner has rewritten the content from memory.
+ *
+ * <p>Any thread may fsync. The partition's owner rewrites the file before it prepares the next flush.
+ */
+public final class FsyncFailureGuard {
+    private volatile @Nullable IOException lost;
+
+    /** Writes a file's whole content. */
+    public interface Writing {
+        void write() throws IOException;
+    }
+
+    /** Blocks until the content is durable. */
+    public void force(FileOpener opener, Path file) throws IOException {
+        IOException before = lost;
+        if (before != null) {
+            throw new IOException(file + " failed to fsync and has not been rewritten yet", before);
+        }
+        try (FileChannel channel = opener.open(file, StandardOpenOption.READ)) {
+            channel.force(true);
+        } catch (IOException failed) {
+            lost = failed;
+            throw failed;
+        }
+    }
+
+    /** Rewrites the content if an fsync has failed. If the rewrite also fails, the next fsync reports it. */
+    public void restore(Writing content) {
+        if (lost != null) {
+            try {
+                content.write();
+                lost = null;
+            } catch (IOException failed) {
+                lost = failed;
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.millrace.log.file;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** Names of the files in a partition's directory as Kafka writes them. */
+public final class LogFiles {
+    public static final String RECORDS = ".log";
+    public static final String OFFSET_INDEX = ".index";
+    public static final String TIME_INDEX = ".timeindex";
+    public static final String TRANSACTION_INDEX = ".txnindex";
+    public static final String SNAPSHOT = ".snapshot";
+    /** Prefix of the scratch files that hold evicted producer state. */
+    public static final String PRODUCER_SPILL = "millrace.producers.";
+
+    /** Suffix of a file that is awaiting deletion. */
+    public static final String DELETED = ".deleted";
+    /** Output of a compaction that has not finished. */
+    public static final String CLEANED = ".cleaned";
+    /** Output of a finished compaction that is replacing its sources. */
+    public static final String SWAP = ".swap";
+    /** Suffix of the directory of a deleted partition. */
+    public static final String DELETED_DIRECTORY = "-delete";
+
+    /** Suffix of the directory of a future replica. */
+    public static final String FUTURE_DIRECTORY = "-future";
+
+    /** Suffixes of all files of a segment. */
+    public static final List<String> OF_SEGMENT = List.of(RECORDS, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX);
+
+    private static final String PROBE = "millrace.probe";
+    private static final int PROBE_BYTES = 4096;
+    private static final int OFFSET_DIGITS = 20;
+
+    private LogFiles() {}
+
+    public static Path of(Path directory, long baseOffset, String suffix) {
+        return directory.resolve(String.format(Locale.ROOT, "%020d", baseOffset) + suffix);
+    }
+
+    /** The offset a file is named after; empty for a file that is not named after one. */
+    public static OptionalLong offsetOf(String fileName) {
+        int dot = fileName.indexOf('.');
+        if (dot != OFFSET_DIGITS || !fileName.chars().limit(dot).allMatch(digit -> digit >= '0' && digit <= '9')) {
+            return OptionalLong.empty();
+        }
+        try {
+            return OptionalLong.of(Long.parseLong(fileName.substring(0, dot)));
+        } catch (NumberFormatException beyondLong) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /**
+     * Creates a partition directory if it is missing, but never its parent. A missing parent usually means an unmounted
+     * disk: records would go to another disk and be lost when the original is mounted again.
+     */
+    public static void makeDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectory(directory);
+        }
+    }
+
+    /** Throws if the disk cannot store one more block. */
+    public static void probe(FileOpener opener, Path directory) throws IOException {
+        try (FileChannel channel = opener.open(
+                directory.resolve(PROBE),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            ByteBuffer block = ByteBuffer.allocate(PROBE_BYTES);
+            while (block.hasRemaining()) {
+                channel.write(block, block.position());
+            }
+        }
+    }
+
+    /** Deletes the producer snapshots after {@code offset}. */
+    public static void removeSnapshotsBehind(Path directory, long offset) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path file : files.toList()) {
+                String name = file.getFileName().toString();
+                if (name.endsWith(SNAPSHOT) && offsetOf(name).orElse(offset) > offset) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

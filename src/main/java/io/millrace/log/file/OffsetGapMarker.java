@@ -1,0 +1,37 @@
+package io.millrace.log.file;
+
+import io.millrace.common.file.FileReplacement;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Records whether offset gaps are legitimate in a log, because it is or was compacted, or was replicated from a
+ * compacted log. The flag is an empty file in the log's directory, which Kafka ignores. Without it, a gap is
+ * corruption. Owned by the partition's context, and before that by the loading worker.
+ */
+public final class OffsetGapMarker {
+    private static final String FILE = "millrace.gaps";
+
+    private final Path directory;
+    private boolean known;
+
+    public OffsetGapMarker(Path directory) {
+        this.directory = directory;
+        this.known = Files.exists(directory.resolve(FILE));
+    }
+
+    public boolean known() {
+        return known;
+    }
+
+    /** Durably sets the flag. Must be called before a gap is created. */
+    public void expect() throws IOException {
+        if (!known) {
+            Path file = directory.resolve(FILE);
+            Files.write(file, new byte[0]);
+            FileReplacement.force(directory);
+            known = true;
+        }
+    }
+}

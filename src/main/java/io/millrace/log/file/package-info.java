@@ -1,0 +1,8 @@
+/**
+ * File-level support for log directories: file names, atomically replaced small files, and delayed deletion. May use
+ * common.
+ */
+@NullMarked
+package io.millrace.log.file;
+
+import org.jspecify.annotations.NullMarked;

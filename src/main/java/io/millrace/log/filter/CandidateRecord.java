@@ -1,0 +1,26 @@
+package io.millrace.log.filter;
+
+import io.millrace.log.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The record under test: a view that is valid only during the call. Its buffers must not be modified or repositioned.
+ */
+public interface CandidateRecord {
+    int partition();
+
+    long offset();
+
+    long timestampMs();
+
+    @Nullable
+    ByteBuffer key();
+
+    @Nullable
+    ByteBuffer value();
+
+    /** Decodes the headers on each call, so that filters that ignore them pay nothing. */
+    List<RecordHeader> headers();
+}

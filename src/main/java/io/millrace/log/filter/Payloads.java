@@ -1,0 +1,54 @@
+package io.millrace.log.filter;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Renders keys and values as human-readable text. Stateless. */
+public final class Payloads {
+    private static final HexFormat HEX = HexFormat.of();
+
+    private Payloads() {}
+
+    /** Returns a copy of the bytes. */
+    public static byte[] bytes(ByteBuffer payload) {
+        return bytes(payload, payload.remaining());
+    }
+
+    private static byte[] bytes(ByteBuffer payload, int count) {
+        byte[] bytes = new byte[count];
+        payload.get(payload.position(), bytes);
+        return bytes;
+    }
+
+    /**
+     * Renders at most the first {@code maxBytes} of a payload: JSON and text verbatim, integers in decimal, and
+     * anything else in hexadecimal. Never splits a character.
+     */
+    public static String text(@Nullable ByteBuffer payload, PayloadFormat format, int maxBytes) {
+        if (payload == null) {
+            return "";
+        }
+        int position = payload.position();
+        return switch (format) {
+            case NULL -> "";
+            case JSON, TEXT -> new String(bytes(payload, wholeCharacters(payload, maxBytes)), StandardCharsets.UTF_8);
+            case INT32 -> Integer.toString(payload.getInt(position));
+            case INT64 -> Long.toString(payload.getLong(position));
+            case BINARY -> HEX.formatHex(bytes(payload, Math.min(payload.remaining(), maxBytes)));
+        };
+    }
+
+    /** Returns the length of the longest prefix of at most {@code maxBytes} that ends on a character boundary. */
+    private static int wholeCharacters(ByteBuffer payload, int maxBytes) {
+        if (payload.remaining() <= maxBytes) {
+            return payload.remaining();
+        }
+        int end = maxBytes;
+        while (end > 0 && (payload.get(payload.position() + end) & 0xc0) == 0x80) {
+            end--;
+        }
+        return end;
+    }
+}

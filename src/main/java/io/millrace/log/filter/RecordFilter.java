@@ -1,0 +1,45 @@
+package io.millrace.log.filter;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A predicate on records. Not thread-safe.
+ *
+ * <ol>
+ * <li>The result depends only on the record.
+ * <li>The time per call is bounded by the sizes of the record and the filter.
+ * <li>If the filter cannot be evaluated for a record, the result is {@link Verdict#FAILED}. No exception is thrown.
+ * </ol>
+ */
+public interface RecordFilter {
+    /** The result of testing a record. */
+    enum Verdict {
+        ACCEPTED,
+        REJECTED,
+        /** The filter cannot be evaluated for this record. It does not match, and the failure should be reported. */
+        FAILED
+    }
+
+    Verdict test(CandidateRecord record);
+
+    /** Returns the error message of the first failed evaluation. */
+    default Optional<String> firstFailure() {
+        return Optional.empty();
+    }
+
+    /** Describes a referenced field that no record has had so far, and the fields found instead. */
+    default Optional<String> missingField() {
+        return Optional.empty();
+    }
+
+    /** Returns the referenced fields, each as a path from {@code key}, {@code value} or {@code headers}. */
+    default List<List<String>> fields() {
+        return List.of();
+    }
+
+    /** Returns the conjunction of the filters. An empty list matches every record. */
+    static RecordFilter allOf(List<RecordFilter> filters) {
+        return filters.size() == 1 ? filters.get(0) : new AllFilters(filters);
+    }
+}

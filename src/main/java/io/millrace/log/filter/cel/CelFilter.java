@@ -1,0 +1,76 @@
+package io.millrace.log.filter.cel;
+
+import dev.cel.runtime.CelEvaluationException;
+import dev.cel.runtime.CelRuntime;
+import io.millrace.log.filter.CandidateRecord;
+import io.millrace.log.filter.RecordFilter;
+import io.millrace.log.filter.cel.CelFilters.SizeClass;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A compiled CEL expression. Not thread-safe. */
+final class CelFilter implements RecordFilter {
+    /** One program per size class, each with that class's iteration limit. */
+    private final Map<SizeClass, CelRuntime.Program> programs;
+
+    private final UsedFields fields;
+    private @Nullable String firstFailure;
+
+    CelFilter(Map<SizeClass, CelRuntime.Program> programs, UsedFields fields) {
+        this.programs = new EnumMap<>(programs);
+        this.fields = fields;
+    }
+
+    @Override
+    public Verdict test(CandidateRecord record) {
+        RecordVariables variables = new RecordVariables(record);
+        for (Map.Entry<SizeClass, CelRuntime.Program> program : programs.entrySet()) {
+            if (variables.sizeBytes() <= program.getKey().maxBytes()) {
+                Verdict verdict = test(program.getValue(), record, variables);
+                fields.look(variables, verdict == Verdict.FAILED);
+                return verdict;
+            }
+        }
+        return failed(
+                record,
+                "the record is " + variables.sizeBytes() + " bytes, and the maximum for filter expressions is "
+                        + SizeClass.LARGE.maxBytes());
+    }
+
+    private Verdict test(CelRuntime.Program program, CandidateRecord record, RecordVariables variables) {
+        try {
+            Object result = program.eval(variables);
+            if (result instanceof Boolean wanted) {
+                return wanted ? Verdict.ACCEPTED : Verdict.REJECTED;
+            }
+            return failed(record, "the expression did not evaluate to a boolean");
+        } catch (CelEvaluationException notApplicable) {
+            return failed(record, String.valueOf(notApplicable.getMessage()));
+        }
+    }
+
+    private Verdict failed(CandidateRecord record, String why) {
+        if (firstFailure == null) {
+            firstFailure = "Partition " + record.partition() + ", offset " + record.offset() + ": " + why;
+        }
+        return Verdict.FAILED;
+    }
+
+    @Override
+    public Optional<String> missingField() {
+        return fields.neverSeen();
+    }
+
+    @Override
+    public List<List<String>> fields() {
+        return fields.paths();
+    }
+
+    @Override
+    public Optional<String> firstFailure() {
+        return Optional.ofNullable(firstFailure);
+    }
+}

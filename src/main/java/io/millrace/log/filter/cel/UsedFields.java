@@ -1,0 +1,165 @@
+package io.millrace.log.filter.cel;
+
+import dev.cel.common.CelAbstractSyntaxTree;
+import dev.cel.common.ast.CelConstant;
+import dev.cel.common.ast.CelExpr;
+import dev.cel.common.ast.CelExpr.ExprKind;
+import dev.cel.common.navigation.CelNavigableAst;
+import dev.cel.common.navigation.CelNavigableExpr;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Tracks the record fields that an expression references, such as {@code value.price}, and whether any record had them.
+ * A field that never appears is probably misspelled, which would otherwise look like a filter without matches. Confined
+ * to its filter.
+ */
+final class UsedFields {
+    private static final List<String> ROOTS = List.of("key", "value", "headers");
+    private static final String INDEX = "_[_]";
+    private static final int MAX_SIBLINGS = 12;
+
+    /** A field, identified by its path from a variable. */
+    private static final class Field {
+        private final List<String> path;
+        private boolean seen;
+        private boolean missed;
+        /** The names that were found at the level where the field was expected. */
+        private final TreeSet<String> siblings = new TreeSet<>();
+
+        Field(List<String> path) {
+            this.path = path;
+        }
+    }
+
+    private final List<Field> fields;
+
+    private UsedFields(List<List<String>> paths) {
+        this.fields = paths.stream().map(Field::new).toList();
+    }
+
+    /** Collects the fields that an expression requires, excluding those that it only tests with {@code has}. */
+    static UsedFields of(CelAbstractSyntaxTree tree) {
+        return new UsedFields(CelNavigableAst.fromAst(tree)
+                .getRoot()
+                .allNodes()
+                .map(CelNavigableExpr::expr)
+                .map(UsedFields::path)
+                .filter(path -> path.size() > 1)
+                .distinct()
+                .toList());
+    }
+
+    List<List<String>> paths() {
+        return fields.stream().map(field -> field.path).toList();
+    }
+
+    /** Returns the path from a record variable to this expression, or an empty list if it is not a record field. */
+    private static List<String> path(CelExpr expression) {
+        ExprKind.Kind kind = expression.getKind();
+        if (kind == ExprKind.Kind.IDENT) {
+            String name = expression.ident().name();
+            return ROOTS.contains(name) ? List.of(name) : List.of();
+        }
+        if (kind == ExprKind.Kind.SELECT) {
+            return expression.select().testOnly()
+                    ? List.of()
+                    : below(expression.select().operand(), expression.select().field());
+        }
+        if (kind == ExprKind.Kind.CALL && expression.call().function().equals(INDEX)) {
+            CelExpr index = expression.call().args().get(1);
+            if (index.getKind() == ExprKind.Kind.CONSTANT
+                    && index.constant().getKind() == CelConstant.Kind.STRING_VALUE) {
+                return below(expression.call().args().get(0), index.constant().stringValue());
+            }
+        }
+        return List.of();
+    }
+
+    private static List<String> below(CelExpr operand, String name) {
+        List<String> path = new ArrayList<>(path(operand));
+        if (!path.isEmpty()) {
+            path.add(name);
+        }
+        return path;
+    }
+
+    /**
+     * Checks a record for the fields not seen so far. Inspects only the variables that the expression has evaluated.
+     */
+    void look(RecordVariables variables, boolean failed) {
+        for (Field field : fields) {
+            if (!field.seen) {
+                variables.made(field.path.get(0)).ifPresent(root -> look(field, root, failed));
+            }
+        }
+    }
+
+    private static void look(Field field, Object root, boolean failed) {
+        Object at = root;
+        for (String name : field.path.subList(1, field.path.size())) {
+            if (!(at instanceof Map<?, ?> object) || !object.containsKey(name)) {
+                field.missed |= failed;
+                if (at instanceof Map<?, ?> object && field.siblings.size() < MAX_SIBLINGS) {
+                    object.keySet().forEach(sibling -> field.siblings.add(String.valueOf(sibling)));
+                }
+                return;
+            }
+            at = object.get(name);
+        }
+        field.seen = true;
+    }
+
+    /** Describes a field that no record had, and the fields found instead. */
+    Optional<String> neverSeen() {
+        return fields.stream()
+                .filter(field -> field.missed && !field.seen)
+                .findFirst()
+                .map(UsedFields::sentence);
+    }
+
+    private static String sentence(Field field) {
+        String name = field.path.get(field.path.size() - 1);
+        String parent = String.join(".", field.path.subList(0, field.path.size() - 1));
+        String text = "No record had the field " + parent + "." + name + ".";
+        if (field.siblings.isEmpty()) {
+            return text + " " + parent + " has no fields.";
+        }
+        Optional<String> meant = field.siblings.stream()
+                .filter(sibling -> isNear(name.toLowerCase(Locale.ROOT), sibling.toLowerCase(Locale.ROOT)))
+                .findFirst();
+        return text
+                + meant.map(sibling -> " Did you mean " + parent + "." + sibling + "?")
+                        .orElseGet(() -> " Available fields: "
+                                + String.join(
+                                        ", ",
+                                        field.siblings.stream()
+                                                .limit(MAX_SIBLINGS)
+                                                .toList()) + ".");
+    }
+
+    /** Returns whether two names differ by one insertion, deletion, substitution or transposition. */
+    static boolean isNear(String one, String other) {
+        int head = 0;
+        int shorter = Math.min(one.length(), other.length());
+        while (head < shorter && one.charAt(head) == other.charAt(head)) {
+            head++;
+        }
+        int tail = 0;
+        while (tail < shorter - head
+                && one.charAt(one.length() - 1 - tail) == other.charAt(other.length() - 1 - tail)) {
+            tail++;
+        }
+        int leftOfOne = one.length() - head - tail;
+        int leftOfOther = other.length() - head - tail;
+        boolean swapped = leftOfOne == 2
+                && leftOfOther == 2
+                && one.charAt(head) == other.charAt(head + 1)
+                && one.charAt(head + 1) == other.charAt(head);
+        return swapped || Math.max(leftOfOne, leftOfOther) <= 1;
+    }
+}

@@ -1,0 +1,152 @@
+package io.millrace.log.producer;
+
+import com.google.errorprone.annotations.FormatMethod;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicPartition;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.record.RecordReader;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates a producer's batch against the producer state on the leader. Pure; allocates nothing for an accepted batch.
+ */
+final class ProducerChecks {
+    private final TopicPartition partition;
+
+    ProducerChecks(TopicPartition partition) {
+        this.partition = partition;
+    }
+
+    /**
+     * Validates a batch before it is written.
+     *
+     * @param state the producer's state, or null if the producer is unknown
+     */
+    ProducerVerdict judge(RecordBatch batch, @Nullable ProducerState state, AppendOrigin origin)
+            throws CorruptRecordException {
+        if (batch.isControl()) {
+            return state == null ? ProducerVerdict.ACCEPTED : judgeMarker(batch, state, origin);
+        }
+        ProducerVerdict verdict = state == null ? ProducerVerdict.ACCEPTED : judgeRecords(batch, state, origin);
+        boolean begins = batch.isTransactional() && (state == null || !state.inTransaction());
+        if (verdict == ProducerVerdict.ACCEPTED && begins && origin == AppendOrigin.CLIENT) {
+            return refused(
+                    OperationError.Reason.INVALID_TXN_STATE,
+                    "producer %d (epoch %d) has no ongoing transaction that includes %s",
+                    batch.producerId(),
+                    batch.producerEpoch(),
+                    partition);
+        }
+        return verdict;
+    }
+
+    private ProducerVerdict judgeRecords(RecordBatch batch, ProducerState state, AppendOrigin origin) {
+        if (origin.ofProducer()) {
+            int slot = state.duplicateOf(batch);
+            if (slot >= 0) {
+                return state.duplicate(slot);
+            }
+        }
+        if (batch.producerEpoch() < state.producerEpoch()) {
+            return fenced(state, batch);
+        }
+        if (origin.ofProducer() && !isInSequence(state, batch)) {
+            return state.hasForgotten(batch) ? state.forgotten() : outOfOrder(state, batch);
+        }
+        return state.inTransaction() ? judgeWithinTransaction(batch, state) : ProducerVerdict.ACCEPTED;
+    }
+
+    private ProducerVerdict judgeWithinTransaction(RecordBatch batch, ProducerState state) {
+        if (!batch.isTransactional()) {
+            return refused(
+                    OperationError.Reason.INVALID_TXN_STATE,
+                    "producer %d sent a non-transactional batch to %s, where it has an ongoing transaction",
+                    state.producerId(),
+                    partition);
+        }
+        // A newer epoch would start a new transaction while the current one is still open.
+        return batch.producerEpoch() == state.producerEpoch()
+                ? ProducerVerdict.ACCEPTED
+                : refused(
+                        OperationError.Reason.INVALID_TXN_STATE,
+                        "producer %d sent epoch %d to %s, where its transaction with epoch %d is still ongoing",
+                        state.producerId(),
+                        batch.producerEpoch(),
+                        partition,
+                        state.producerEpoch());
+    }
+
+    private static boolean isInSequence(ProducerState state, RecordBatch batch) {
+        int sequence = batch.baseSequence();
+        if (state.producerEpoch() == RecordBatch.NO_PRODUCER_EPOCH) {
+            return true;
+        }
+        return batch.producerEpoch() == state.producerEpoch()
+                ? sequence == RecordBatch.addSequence(state.lastSequence(), 1)
+                : sequence == 0;
+    }
+
+    private ProducerVerdict judgeMarker(RecordBatch batch, ProducerState state, AppendOrigin origin)
+            throws CorruptRecordException {
+        if (batch.producerEpoch() < state.producerEpoch()) {
+            return fenced(state, batch);
+        }
+        Optional<ControlRecord> marker = markerIn(batch);
+        if (marker.isPresent() && marker.get().coordinatorEpoch() < state.coordinatorEpoch()) {
+            return refused(
+                    OperationError.Reason.TRANSACTION_COORDINATOR_FENCED,
+                    "a transaction marker of producer %d for %s has coordinator epoch %d, which is older than the"
+                            + " current coordinator epoch %d",
+                    state.producerId(),
+                    partition,
+                    marker.get().coordinatorEpoch(),
+                    state.coordinatorEpoch());
+        }
+        // Such a marker introduces its epoch. If the epoch is already known, the marker is a duplicate and must not end
+        // a transaction that has started since.
+        boolean repeated = origin == AppendOrigin.BUMPED_MARKER && batch.producerEpoch() == state.producerEpoch();
+        return repeated ? ProducerVerdict.REPEATED_MARKER : ProducerVerdict.ACCEPTED;
+    }
+
+    private ProducerVerdict outOfOrder(ProducerState state, RecordBatch batch) {
+        return refused(
+                OperationError.Reason.OUT_OF_ORDER_SEQUENCE,
+                "producer %d (epoch %d) sent out-of-order sequence number %d to %s, where the last sequence"
+                        + " number is %d in epoch %d",
+                state.producerId(),
+                batch.producerEpoch(),
+                batch.baseSequence(),
+                partition,
+                state.lastSequence(),
+                state.producerEpoch());
+    }
+
+    private ProducerVerdict fenced(ProducerState state, RecordBatch batch) {
+        return refused(
+                OperationError.Reason.INVALID_PRODUCER_EPOCH,
+                "producer %d sent epoch %d to %s, where its current epoch is %d",
+                state.producerId(),
+                batch.producerEpoch(),
+                partition,
+                state.producerEpoch());
+    }
+
+    @FormatMethod
+    private static ProducerVerdict refused(OperationError.Reason reason, String template, Object... arguments) {
+        return new ProducerVerdict.Refused(new OperationError(reason, String.format(Locale.ROOT, template, arguments)));
+    }
+
+    /**
+     * Returns the transaction marker in a control batch, or empty for other control records or if compaction removed
+     * it.
+     */
+    static Optional<ControlRecord> markerIn(RecordBatch batch) throws CorruptRecordException {
+        try (RecordReader reader = RecordReader.open(batch)) {
+            return reader.next() ? ControlRecord.parse(reader.key(), reader.value()) : Optional.empty();
+        }
+    }
+}

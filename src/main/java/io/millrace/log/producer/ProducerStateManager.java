@@ -1,0 +1,320 @@
+package io.millrace.log.producer;
+
+import io.millrace.common.ActiveProducer;
+import io.millrace.common.Invariants;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicPartition;
+import io.millrace.log.record.ControlRecord;
+import io.millrace.log.record.CorruptRecordException;
+import io.millrace.log.record.RecordBatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks the producers of a log: their epochs, last five batches and open transactions. Rebuilt from the newest {@code
+ * .snapshot} file and the batches after it.
+ *
+ * <p>Owned by the partition's context. A snapshot at offset n reflects all batches below n.
+ */
+public final class ProducerStateManager {
+    private static final Logger log = LoggerFactory.getLogger(ProducerStateManager.class);
+    private static final long NEVER = -1;
+
+    private final TopicPartition partition;
+    private final int producerIdExpirationMs;
+    private final ProducerChecks checks;
+    private final ProducerSnapshots snapshots;
+    private final ProducerMemory memory;
+    private final ProducerTable producers;
+    private final UndecidedTransactions undecided = new UndecidedTransactions();
+
+    private long endOffset;
+    private long lastSnapshotOffset = NEVER;
+
+    /** Stays true if loading a snapshot failed. */
+    private boolean loading;
+    /**
+     * @param producerIdExpirationMs how long an idle producer without an open transaction is remembered
+     */
+    public ProducerStateManager(
+            TopicPartition partition, Path directory, int producerIdExpirationMs, ProducerMemory memory) {
+        this.partition = partition;
+        this.checks = new ProducerChecks(partition);
+        this.snapshots = new ProducerSnapshots(directory);
+        this.memory = memory;
+        this.producers = new ProducerTable(directory, memory);
+        this.producerIdExpirationMs = producerIdExpirationMs;
+    }
+
+    /** The log's directory was renamed or moved. */
+    public void directory(Path directory) {
+        snapshots.directory(directory);
+        producers.directory(directory);
+    }
+
+    /** Checks a batch before it is written. Changes no state, and allocates nothing if it accepts a producer that is on the heap. */
+    public ProducerVerdict check(RecordBatch batch, AppendOrigin origin) throws CorruptRecordException, IOException {
+        if (origin == AppendOrigin.REPLICATION || !batch.hasProducerId()) {
+            return ProducerVerdict.ACCEPTED; // The leader has already validated replicated batches.
+        }
+        ProducerState state = producers.find(batch.producerId());
+        ProducerVerdict verdict = checks.judge(batch, state, origin);
+        boolean begins = origin.ofProducer() && batch.isTransactional() && (state == null || !state.inTransaction());
+        if (verdict == ProducerVerdict.ACCEPTED && begins && !memory.admitsTransaction()) {
+            return new ProducerVerdict.Refused(new OperationError(
+                    OperationError.Reason.THROTTLED, memory.reject("open another transaction on " + partition)));
+        }
+        return verdict;
+    }
+
+    /**
+     * Applies a written batch, with its final offsets and timestamp. Each batch is applied once, in offset order.
+     *
+     * @return the transaction that the batch ended, or empty if it is not a marker
+     */
+    public Optional<CompletedTransaction> append(RecordBatch batch) throws CorruptRecordException, IOException {
+        Optional<CompletedTransaction> completed = Optional.empty();
+        if (batch.hasProducerId()) {
+            Optional<ControlRecord> marker = batch.isControl() ? ProducerChecks.markerIn(batch) : Optional.empty();
+            if (marker.isPresent()) {
+                completed = endTransaction(batch, marker.get());
+            } else if (!batch.isControl()) {
+                appendRecords(batch);
+            }
+        }
+        endOffset = batch.nextOffset();
+        return completed;
+    }
+
+    private void appendRecords(RecordBatch batch) throws IOException {
+        ProducerState state = producers.findOrAdd(batch.producerId());
+        int bytesBefore = state.heapBytes();
+        state.addBatch(
+                batch.producerEpoch(),
+                batch.lastSequence(),
+                batch.lastOffset(),
+                batch.lastOffsetDelta(),
+                batch.maxTimestampMs());
+        producers.addBytes((long) state.heapBytes() - bytesBefore);
+        if (batch.isTransactional() && !state.inTransaction()) {
+            state.beginTransaction(batch.baseOffset());
+            noteOpenTransaction(state);
+        }
+    }
+
+    private Optional<CompletedTransaction> endTransaction(RecordBatch batch, ControlRecord marker) throws IOException {
+        ProducerState state = producers.findOrAdd(batch.producerId());
+        Optional<CompletedTransaction> completed = Optional.empty();
+        if (state.inTransaction()) {
+            completed = Optional.of(new CompletedTransaction(
+                    state.producerId(),
+                    state.transactionFirstOffset(),
+                    batch.baseOffset(),
+                    marker.type() == ControlRecord.Type.ABORT));
+            completed.ifPresent(undecided::end);
+            producers.openTransactions(undecided.openCount());
+        }
+        state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestampMs());
+        return completed;
+    }
+
+    /** Last stable offset right after {@code completed}, for its entry in the transaction index. */
+    public long lastStableOffset(CompletedTransaction completed) {
+        return undecided.lastStableOffsetBehind(completed.lastOffset());
+    }
+
+    /** Returns the first offset of the oldest transaction that is open or whose marker is not yet committed. */
+    public OptionalLong firstUndecidedOffset() {
+        return undecided.firstOffset();
+    }
+
+    /**
+     * Marks everything below {@code highWatermark} as committed.
+     *
+     * @return whether {@link #firstUndecidedOffset} may have changed
+     */
+    public boolean onHighWatermark(long highWatermark) {
+        return undecided.onHighWatermark(highWatermark);
+    }
+
+    /** Returns whether this producer and epoch have an open transaction in this log. */
+    public boolean inTransaction(long producerId, short producerEpoch) {
+        ProducerState state = producers.findOnHeap(producerId);
+        return state != null && state.inTransaction() && state.producerEpoch() == producerEpoch;
+    }
+
+    /** Returns whether there is state for a producer. */
+    public boolean knows(long producerId) throws IOException {
+        return producers.find(producerId) != null;
+    }
+
+    /**
+     * The known producers, in no order; a copy. It includes all open transactions, but of the evicted producers only as many as fit
+     * this log's share of the heap.
+     */
+    public List<ActiveProducer> activeProducers() {
+        List<ProducerState> states;
+        try {
+            states = producers.sample();
+        } catch (IOException failed) {
+            log.warn("{}: cannot list the producers that were evicted to disk: {}", partition, failed.toString());
+            states = producers.onHeap();
+        }
+        return states.stream().map(ProducerState::describe).toList();
+    }
+
+    /** Returns an upper bound on the known producer IDs, or -1 if there are none. */
+    public long highestProducerId() {
+        return producers.highestId();
+    }
+
+    /** Moves idle producers to disk if the broker needs the heap. */
+    public void evictIfNeeded() {
+        producers.evictIfNeeded();
+    }
+
+    public boolean hasEvicted() {
+        return producers.hasSpilled();
+    }
+
+    /** Whether state could not be read back from disk. {@link #truncateAndReload} and a replay of the log restore it. */
+    public boolean needsReload() {
+        return loading || producers.isSpillLost();
+    }
+
+    /** Returns the offset (exclusive) up to which batches have been applied. */
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /** Raises {@link #endOffset} past batches without a producer. */
+    public void endOffset(long endOffsetExclusive) {
+        Invariants.check(endOffsetExclusive >= endOffset, "end %d is below %d", endOffsetExclusive, endOffset);
+        endOffset = endOffsetExclusive;
+    }
+
+    /** Returns the last write of each producer. */
+    public LastWrites lastWrites() {
+        return producers.lastWrites();
+    }
+
+    /** Expires idle producers, except those with an open transaction. */
+    public void expire(long nowMs) {
+        producers.expireUpTo(nowMs - producerIdExpirationMs);
+    }
+
+    /**
+     * Drops snapshots outside {@code logStartOffset} (exclusive) to {@code logEndOffset} (inclusive) and, unless the state
+     * already ends there, loads the newest valid one; the caller then appends the batches from {@link #endOffset} on.
+     */
+    public void truncateAndReload(long logStartOffset, long logEndOffset, long nowMs) throws IOException {
+        snapshots.deleteOutside(logStartOffset, logEndOffset);
+        if (logEndOffset == endOffset && lastSnapshotOffset != NEVER && !needsReload()) {
+            onLogStart(logStartOffset);
+            return;
+        }
+        forgetProducers();
+        loading = true;
+        loadNewestSnapshot(logStartOffset, nowMs);
+        loading = false;
+    }
+
+    /**
+     * Copies the state of another manager of the same log, which is more complete than the files. If the other has
+     * evicted producers, this one must have loaded a current snapshot of them.
+     */
+    public void takeOver(ProducerStateManager other) {
+        Invariants.check(endOffset == other.endOffset, "end=%d other=%d", endOffset, other.endOffset);
+        if (!other.hasEvicted()) {
+            producers.clear();
+        }
+        undecided.clear();
+        undecided.addAll(other.undecided);
+        producers.openTransactions(undecided.openCount());
+        producers.putAll(other.producers);
+    }
+
+    /** Clears all producers, releasing their heap and deleting the spill files. Snapshots are kept. */
+    public void forgetProducers() {
+        producers.clear();
+        undecided.clear();
+    }
+
+    /**
+     * Drops open transactions whose records are all below the log start offset. Those records are unreadable, so no
+     * consumer needs to wait for the outcome. If such a transaction continues, it restarts at its next record.
+     */
+    private void forgetDeletedTransactions(long logStartOffset) {
+        for (long producerId : undecided.openBefore(logStartOffset)) {
+            ProducerState state = producers.findOnHeap(producerId);
+            if (state != null && state.lastOffset() < logStartOffset) {
+                undecided.forget(state.transactionFirstOffset());
+                state.forgetTransaction();
+                producers.openTransactions(undecided.openCount());
+            }
+        }
+    }
+
+    private void loadNewestSnapshot(long logStartOffset, long nowMs) throws IOException {
+        endOffset = logStartOffset;
+        lastSnapshotOffset = logStartOffset;
+        for (OptionalLong newest = snapshots.newest(); newest.isPresent(); newest = snapshots.newest()) {
+            long offset = newest.getAsLong();
+            try {
+                producers.load(snapshots.file(offset), nowMs - producerIdExpirationMs, this::noteOpenTransaction);
+                forgetDeletedTransactions(logStartOffset);
+                endOffset = offset;
+                lastSnapshotOffset = offset;
+                return;
+            } catch (ProducerSnapshot.Corrupt damaged) {
+                forgetProducers();
+                log.info(
+                        "{}: rebuilding the producer state from an older snapshot and the log, with no data loss: {}",
+                        partition,
+                        damaged.getMessage());
+                snapshots.delete(offset);
+            }
+        }
+    }
+
+    private void noteOpenTransaction(ProducerState state) {
+        undecided.begin(state.transactionFirstOffset(), state.producerId());
+        producers.openTransactions(undecided.openCount());
+    }
+
+    /** Clears all state and snapshots. The log continues at {@code offset}. */
+    public void truncateFullyAndStartAt(long offset) throws IOException {
+        forgetProducers();
+        snapshots.deleteOutside(NEVER, NEVER);
+        loading = false;
+        endOffset = offset;
+        lastSnapshotOffset = offset;
+    }
+
+    /**
+     * Handles an advance of the log start offset. Producer state is kept, except for fully deleted transactions, and no
+     * new snapshot is taken below that offset.
+     */
+    public void onLogStart(long logStartOffset) throws IOException {
+        forgetDeletedTransactions(logStartOffset);
+        endOffset = Math.max(endOffset, logStartOffset);
+        lastSnapshotOffset = snapshots.newest().orElse(logStartOffset);
+    }
+
+    /** Writes a snapshot at {@link #endOffset} unless there is one. */
+    public void takeSnapshot() throws IOException {
+        if (endOffset > lastSnapshotOffset && !loading) {
+            snapshots.write(endOffset, producers);
+            lastSnapshotOffset = endOffset;
+        }
+    }
+
+    public ProducerSnapshots snapshots() {
+        return snapshots;
+    }
+}

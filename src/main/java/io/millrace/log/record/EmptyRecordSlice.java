@@ -1,0 +1,42 @@
+package io.millrace.log.record;
+
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+
+/** The empty slice. Immutable. */
+final class EmptyRecordSlice implements RecordSlice {
+    @Override
+    public RecordSlice first(int bytes) {
+        return this;
+    }
+
+    @Override
+    public int sizeBytes() {
+        return 0;
+    }
+
+    @Override
+    public int read(ByteBuffer destination, int sliceOffset) {
+        return 0;
+    }
+
+    @Override
+    public FileChannel channel() {
+        throw new IllegalStateException("an empty slice has no file");
+    }
+
+    @Override
+    public boolean mayKeepOpen() {
+        return true;
+    }
+
+    @Override
+    public long position() {
+        return 0;
+    }
+
+    @Override
+    public void close() {
+        // Holds nothing.
+    }
+}

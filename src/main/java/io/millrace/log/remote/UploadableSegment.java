@@ -1,0 +1,176 @@
+package io.millrace.log.remote;
+
+import io.millrace.common.AbortedTransaction;
+import io.millrace.log.LogPosition;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.segment.LogSegment;
+import io.millrace.log.segment.SegmentFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * The records of a sealed segment, verified and ready for upload to tiered storage. Holds a reference to the file until
+ * closed. Confined to one thread at a time.
+ */
+public final class UploadableSegment implements AutoCloseable {
+    private static final int CHUNK_BYTES = 4 << 20;
+
+    private final SegmentFile file;
+    private final long baseOffset;
+    private final long endOffset;
+    private final int position;
+    private final long largestTimestampMs;
+    private final List<AbortedTransaction> aborted;
+    private final List<Chunk> chunks = new ArrayList<>();
+    private final PartChecksums sums;
+    private int firstEpoch = -1;
+    private int lastEpoch = -1;
+
+    /** Batches that are read back together, with the CRC32C of all their bytes. Immutable. */
+    public record Chunk(long baseOffset, long position, int sizeBytes, long largestTimestampMs, int crc) {}
+
+    private UploadableSegment(
+            SegmentFile file,
+            long baseOffset,
+            long endOffset,
+            int position,
+            long largestTimestampMs,
+            List<AbortedTransaction> aborted,
+            long pieceBytes) {
+        this.file = file;
+        this.baseOffset = baseOffset;
+        this.endOffset = endOffset;
+        this.position = position;
+        this.largestTimestampMs = largestTimestampMs;
+        this.aborted = aborted;
+        this.sums = new PartChecksums(pieceBytes);
+    }
+
+    /**
+     * Returns the part of the next sealed segment, from an offset on, that is not uploaded yet. Returns empty if no
+     * segment is entirely below {@code belowOffset}. Any thread; blocks on disk I/O.
+     */
+    public static Optional<UploadableSegment> next(PartitionLog log, long fromOffset, long belowOffset, long pieceBytes)
+            throws IOException {
+        List<LogSegment> segments = log.parts().state().segments().list();
+        for (int index = 0; index < segments.size() - 1; index++) {
+            LogSegment segment = segments.get(index);
+            long endOffset = segments.get(index + 1).baseOffset();
+            if (endOffset > fromOffset) {
+                return endOffset <= belowOffset && segment.records().retain()
+                        ? Optional.of(
+                                open(log, segment, Math.max(fromOffset, segment.baseOffset()), endOffset, pieceBytes))
+                        : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static UploadableSegment open(
+            PartitionLog log, LogSegment segment, long fromOffset, long endOffset, long pieceBytes) throws IOException {
+        SegmentFile file = segment.records();
+        boolean opened = false;
+        try {
+            int position = fromOffset == segment.baseOffset()
+                    ? 0
+                    : log.locate(fromOffset).map(LogPosition::position).orElse(0);
+            UploadableSegment copy = new UploadableSegment(
+                    file,
+                    fromOffset,
+                    endOffset,
+                    position,
+                    segment.largestTimestampMs(),
+                    log.abortedTransactions(fromOffset, endOffset),
+                    pieceBytes);
+            copy.look();
+            opened = true;
+            return copy;
+        } finally {
+            if (!opened) {
+                file.release();
+            }
+        }
+    }
+
+    private void look() throws IOException {
+        long[] begun = {baseOffset, position, -1};
+        CRC32C crc = new CRC32C();
+        new BatchScan()
+                .run(file::readFully, position, file.sizeBytes(), file.path().toString(), (batch, at, bytes) -> {
+                    if (firstEpoch < 0) {
+                        firstEpoch = batch.leaderEpoch();
+                    }
+                    lastEpoch = batch.leaderEpoch();
+                    if (at - begun[1] >= CHUNK_BYTES) {
+                        chunks.add(new Chunk(
+                                begun[0], begun[1] - position, (int) (at - begun[1]), begun[2], (int) crc.getValue()));
+                        crc.reset();
+                        begun[0] = batch.baseOffset();
+                        begun[1] = at;
+                        begun[2] = -1;
+                    }
+                    begun[2] = Math.max(begun[2], batch.maxTimestampMs());
+                    crc.update(bytes.duplicate());
+                    sums.add(bytes);
+                });
+        chunks.add(new Chunk(
+                begun[0], begun[1] - position, (int) (file.sizeBytes() - begun[1]), begun[2], (int) crc.getValue()));
+    }
+
+    public long baseOffset() {
+        return baseOffset;
+    }
+
+    /** Exclusive. */
+    public long endOffset() {
+        return endOffset;
+    }
+
+    public Path path() {
+        return file.path();
+    }
+
+    /** Returns the file position of the records, which extend to the end of the file. */
+    public int position() {
+        return position;
+    }
+
+    public int sizeBytes() {
+        return file.sizeBytes() - position;
+    }
+
+    public long largestTimestampMs() {
+        return largestTimestampMs;
+    }
+
+    public int firstEpoch() {
+        return firstEpoch;
+    }
+
+    public int lastEpoch() {
+        return lastEpoch;
+    }
+
+    /** Returns the chunks, with positions relative to the start of the records. */
+    public List<Chunk> chunks() {
+        return List.copyOf(chunks);
+    }
+
+    /** Returns the aborted transactions that have records in this range. */
+    public List<AbortedTransaction> aborted() {
+        return aborted;
+    }
+
+    public PartChecksums sums() {
+        return sums;
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.release();
+    }
+}

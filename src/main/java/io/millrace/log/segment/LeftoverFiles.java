@@ -1,0 +1,172 @@
+package io.millrace.log.segment;
+
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.LogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Completes or rolls back the operations that a shutdown interrupted in a partition directory: deletions, compactions
+ * and segment swaps. Confined to the loading worker.
+ */
+public final class LeftoverFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(LeftoverFiles.class);
+
+    private final Path directory;
+
+    public LeftoverFiles(Path directory) {
+        this.directory = directory;
+    }
+
+    /**
+     * Cleans up the directory, leaving only segment files and unrelated files.
+     *
+     * @return the base offset of the first segment within the log that has indexes but no log file; only an interrupted
+     *     swap can leave that state legitimately
+     */
+    public OptionalLong settle() throws IOException {
+        long firstCleaned = Long.MAX_VALUE;
+        List<Path> swaps = new ArrayList<>();
+        for (Path file : files()) {
+            String name = name(file);
+            if (name.endsWith(LogFiles.DELETED) || name.startsWith(LogFiles.PRODUCER_SPILL)) {
+                remove(file);
+            } else if (name.endsWith(LogFiles.CLEANED)) {
+                firstCleaned = Math.min(firstCleaned, offset(file).orElse(Long.MAX_VALUE));
+                remove(file);
+            } else if (name.endsWith(LogFiles.SWAP)) {
+                swaps.add(file);
+            }
+        }
+        finishSwaps(dropUnfinished(swaps, firstCleaned));
+        long firstOrphan = removeOrphans();
+        return swaps.isEmpty() && isBetweenSegments(firstOrphan) ? OptionalLong.of(firstOrphan) : OptionalLong.empty();
+    }
+
+    private boolean isBetweenSegments(long baseOffset) throws IOException {
+        long first = Long.MAX_VALUE;
+        long last = Long.MIN_VALUE;
+        for (Path file : files()) {
+            if (name(file).endsWith(LogFiles.RECORDS) && offset(file).isPresent()) {
+                first = Math.min(first, offset(file).getAsLong());
+                last = Math.max(last, offset(file).getAsLong());
+            }
+        }
+        return first < baseOffset && baseOffset < last;
+    }
+
+    /**
+     * Discards swaps that cannot be trusted because their compaction still had unfinished outputs below them. Their
+     * sources are kept.
+     */
+    private List<Path> dropUnfinished(List<Path> swaps, long firstCleaned) throws IOException {
+        List<Path> finished = new ArrayList<>();
+        for (Path swap : swaps) {
+            if (offset(swap).orElse(Long.MAX_VALUE) >= firstCleaned) {
+                remove(swap);
+            } else {
+                finished.add(swap);
+            }
+        }
+        return finished;
+    }
+
+    private void finishSwaps(List<Path> swaps) throws IOException {
+        long firstInclusive = Long.MAX_VALUE;
+        long lastExclusive = Long.MIN_VALUE;
+        for (Path swap : swaps) {
+            OptionalLong base = offset(swap);
+            if (name(swap).endsWith(LogFiles.RECORDS + LogFiles.SWAP) && base.isPresent()) {
+                firstInclusive = Math.min(firstInclusive, base.getAsLong());
+                lastExclusive = Math.max(lastExclusive, endOffset(swap, base.getAsLong()));
+            }
+        }
+        for (Path file : files()) {
+            OptionalLong base = offset(file);
+            if (base.isPresent()
+                    && isSegmentFile(name(file))
+                    && base.getAsLong() >= firstInclusive
+                    && base.getAsLong() < lastExclusive) {
+                remove(file);
+            }
+        }
+        for (Path swap : swaps) {
+            Path target = directory.resolve(withoutSuffix(name(swap), LogFiles.SWAP));
+            LOG.info("{}: completing the interrupted swap of {}", directory.getFileName(), target.getFileName());
+            Files.move(swap, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static long endOffset(Path records, long baseOffset) throws IOException {
+        SegmentFile file = new SegmentFile(FileOpener.SYSTEM, records, Math.toIntExact(Files.size(records)));
+        LegacySegmentConverter.Entries old = LegacySegmentConverter.entriesOf(records);
+        BatchCursor cursor = new BatchCursor(
+                file, old.sizeBytes(), file.sizeBytes(), ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES));
+        long end = Math.max(baseOffset + 1, old.endOffset());
+        try {
+            while (cursor.next()) {
+                end = Math.max(end, cursor.batch().nextOffset());
+            }
+            return end;
+        } finally {
+            file.release();
+        }
+    }
+
+    /** Deletes index files without a log file, as left by a crash during deletion. Returns the lowest base offset. */
+    private long removeOrphans() throws IOException {
+        long first = Long.MAX_VALUE;
+        for (Path file : files()) {
+            OptionalLong base = offset(file);
+            if (base.isPresent()
+                    && isSegmentFile(name(file))
+                    && !Files.exists(LogFiles.of(directory, base.getAsLong(), LogFiles.RECORDS))) {
+                LOG.warn(
+                        "{}: deleting orphaned file {}, which has no log segment",
+                        directory.getFileName(),
+                        file.getFileName());
+                remove(file);
+                first = Math.min(first, base.getAsLong());
+            }
+        }
+        return first;
+    }
+
+    private static boolean isSegmentFile(String name) {
+        return name.endsWith(LogFiles.RECORDS)
+                || name.endsWith(LogFiles.OFFSET_INDEX)
+                || name.endsWith(LogFiles.TIME_INDEX)
+                || name.endsWith(LogFiles.TRANSACTION_INDEX);
+    }
+
+    private static void remove(Path file) throws IOException {
+        Files.deleteIfExists(file);
+    }
+
+    private static OptionalLong offset(Path file) {
+        return LogFiles.offsetOf(name(file));
+    }
+
+    private static String name(Path file) {
+        return file.getFileName().toString();
+    }
+
+    private static String withoutSuffix(String name, String suffix) {
+        return name.substring(0, name.length() - suffix.length());
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.millrace.log.segment;
+
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.file.LogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log file with its indexes. The last segment of a log is <em>active</em> and receives appends. Once sealed, a
+ * segment can only be deleted, truncated or replaced as a whole.
+ *
+ * <p>Owned by the partition's context. Any thread may look up published data below a bound obtained from the owner. A
+ * sealed segment opens no file until it is read.
+ */
+public final class LogSegment {
+    private static final ThreadLocal<ByteBuffer> LOOKUP_WINDOW =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BatchCursor.LOOKUP_WINDOW_BYTES));
+    private static final long UNKNOWN_TIMESTAMP = Long.MIN_VALUE;
+    private static final long NEVER = Long.MIN_VALUE;
+
+    /** How long verified bytes are served without being verified again. Data on disk can become corrupt at any time. */
+    private static final long TRUST_MS = 3_600_000;
+
+    private final long baseOffset;
+    private final SegmentFile records;
+    private final SegmentIndexes indexes;
+    /** Replaced by the owner when the verification expires. */
+    private volatile VerifiedRange checked;
+
+    private final int indexIntervalBytes;
+    private final long createdMs;
+    /** Only while active. */
+    private volatile @Nullable RecentBatches recent;
+    /** The largest batch timestamp, or {@link #UNKNOWN_TIMESTAMP} until the sealed time index has been read. */
+    private volatile long maxTimestampMs = UNKNOWN_TIMESTAMP;
+
+    /** Whether the log file's directory entry is durable. Set by a flush. */
+    private volatile boolean nameDurable;
+
+    /**
+     * When the current {@link #checked} period of a sealed segment started, or {@link #NEVER} while active. Owner only.
+     */
+    private long trustedSinceMs = NEVER;
+
+    private long offsetOfMaxTimestamp = -1;
+    /** Timestamp of the first batch, or -1 when empty or without timestamps. */
+    private long firstTimestampMs = RecordBatch.NO_TIMESTAMP;
+    /** Bytes appended since the last index entry. */
+    private int bytesSinceIndexEntry;
+
+    public LogSegment(
+            long baseOffset, SegmentFile records, SegmentIndexes indexes, int indexIntervalBytes, long createdMs) {
+        this.baseOffset = baseOffset;
+        this.records = records;
+        this.indexes = indexes;
+        this.checked = new VerifiedRange(records.sizeBytes());
+        this.indexIntervalBytes = indexIntervalBytes;
+        this.createdMs = createdMs;
+    }
+
+    public long baseOffset() {
+        return baseOffset;
+    }
+
+    public SegmentFile records() {
+        return records;
+    }
+
+    public SegmentIndexes indexes() {
+        return indexes;
+    }
+
+    /** Returns the bytes that need no verification before they are served. Any thread. */
+    public VerifiedRange checked() {
+        return checked;
+    }
+
+    /**
+     * Expires old verifications, so that the bytes are verified again when read. Called periodically by the owner on
+     * sealed segments.
+     */
+    public void age(long nowMs) {
+        if (trustedSinceMs == NEVER || nowMs < trustedSinceMs) {
+            trustedSinceMs = nowMs;
+        } else if (nowMs - trustedSinceMs >= TRUST_MS) {
+            trustedSinceMs = nowMs;
+            checked = new VerifiedRange(records.sizeBytes());
+        }
+    }
+
+    /** Returns the time from which the age of an active segment without timestamps is measured. Owner only. */
+    long createdMs() {
+        return createdMs;
+    }
+
+    /** Owner only, while active. */
+    long firstTimestampMs() {
+        return firstTimestampMs;
+    }
+
+    /** Any thread. */
+    public boolean isNameDurable() {
+        return nameDurable;
+    }
+
+    public void nameIsDurable() {
+        nameDurable = true;
+    }
+
+    /** Owner only, while active. */
+    boolean indexesAreFull() throws IOException {
+        return indexes.full();
+    }
+
+    /** Makes this the active segment. Existing content is registered through {@link #resume} and {@link #note}. */
+    public void activate() {
+        trustedSinceMs = NEVER;
+        recent = new RecentBatches(records.sizeBytes() == 0);
+        maxTimestampMs = RecordBatch.NO_TIMESTAMP;
+        offsetOfMaxTimestamp = baseOffset;
+        firstTimestampMs = RecordBatch.NO_TIMESTAMP;
+        bytesSinceIndexEntry = 0;
+    }
+
+    /** Restores the timestamp state of existing batches, as read from the indexes. */
+    public void resume(long firstTimestampMs, long maxTimestampMs, long offsetOfMaxTimestamp) {
+        this.firstTimestampMs = firstTimestampMs;
+        this.maxTimestampMs = maxTimestampMs;
+        this.offsetOfMaxTimestamp = offsetOfMaxTimestamp;
+    }
+
+    /**
+     * Registers the batch at {@code position} in the timestamps, indexes and recent batch cache. Owner only, while
+     * active.
+     */
+    public void note(RecordBatch batch, int position) throws IOException {
+        long lastOffset = batch.lastOffset();
+        long batchMaxTimestampMs = batch.maxTimestampMs();
+        if (position == 0) {
+            firstTimestampMs = batchMaxTimestampMs;
+        }
+        if (batchMaxTimestampMs > maxTimestampMs) {
+            maxTimestampMs = batchMaxTimestampMs;
+            offsetOfMaxTimestamp = lastOffset;
+        }
+        if (bytesSinceIndexEntry > indexIntervalBytes) {
+            indexes.append(lastOffset, position, maxTimestampMs, offsetOfMaxTimestamp);
+            bytesSinceIndexEntry = 0;
+        }
+        int sizeBytes = batch.sizeBytes();
+        bytesSinceIndexEntry += sizeBytes;
+        RecentBatches places = recent;
+        if (places != null) {
+            places.add(lastOffset, position, sizeBytes);
+        }
+    }
+
+    /** Writes the buffered index entries and seals the segment. On failure the segment stays active. */
+    public void seal() throws IOException {
+        indexes.seal(maxTimestampMs, offsetOfMaxTimestamp);
+        recent = null;
+    }
+
+    /** Writes the buffered index entries for use by the next startup. The segment stays active. */
+    public void persistIndexes() throws IOException {
+        indexes.persist();
+    }
+
+    /**
+     * Returns the location (packed as in {@link RecentBatches}) of the first batch before {@code limit} that ends at or
+     * after {@code offset}, or {@link RecentBatches#UNKNOWN}. Any thread that holds a reference.
+     */
+    public long find(long offset, int limit) throws IOException {
+        RecentBatches places = recent;
+        if (places != null) {
+            long place = places.find(offset);
+            if (place != RecentBatches.UNKNOWN) {
+                return RecentBatches.position(place) < limit ? place : RecentBatches.UNKNOWN;
+            }
+        }
+        BatchCursor cursor = cursor(indexes.positionOf(offset, records), limit);
+        while (cursor.next()) {
+            if (cursor.batch().lastOffset() >= offset) {
+                return RecentBatches.place(cursor.position(), cursor.sizeBytes());
+            }
+        }
+        failIfDamaged(cursor);
+        return RecentBatches.UNKNOWN;
+    }
+
+    /** Returns a cursor over a thread-local window. A thread may use only one at a time and must not retain it. */
+    public BatchCursor cursor(int position, int limit) {
+        return new BatchCursor(records, position, limit, LOOKUP_WINDOW.get());
+    }
+
+    public void failIfDamaged(BatchCursor cursor) throws IOException {
+        String damage = cursor.damage();
+        if (damage != null) {
+            throw new CorruptBatchException(
+                    "No valid record batch at byte " + cursor.position() + " of " + records.path() + ": " + damage
+                            + ". The file was modified or corrupted on disk. Restore the replica or delete the partition.");
+        }
+    }
+
+    /**
+     * Returns the largest timestamp in the segment or, as in Kafka, the file's modification time if no batch has one.
+     * Any thread.
+     */
+    public long largestTimestampMs() throws IOException {
+        long largest = recordedMaxTimestampMs();
+        return largest >= 0
+                ? largest
+                : Files.getLastModifiedTime(records.path()).toMillis();
+    }
+
+    /** Largest timestamp of the records; -1 where there is none. Any thread. */
+    public long recordedMaxTimestampMs() throws IOException {
+        long known = maxTimestampMs;
+        if (known == UNKNOWN_TIMESTAMP) {
+            known = indexes.lastTimestampMs(records);
+            maxTimestampMs = known;
+        }
+        return known;
+    }
+
+    /** Renames the files. Readers that hold a reference can continue. Owner only. */
+    public void rename(Path directory, String suffix) throws IOException {
+        records.renameTo(LogFiles.of(directory, baseOffset, LogFiles.RECORDS + suffix));
+        indexes.rename(directory, suffix);
+    }
+
+    /** Renames the files for deletion, ignoring any that are missing. Owner only. */
+    public void setAside(Path directory) throws IOException {
+        records.setAside(LogFiles.of(directory, baseOffset, LogFiles.RECORDS + LogFiles.DELETED));
+        indexes.rename(directory, LogFiles.DELETED);
+    }
+
+    /** Every file that may exist. */
+    public List<Path> paths() {
+        List<Path> paths = new ArrayList<>(indexes.paths());
+        paths.add(records.path());
+        return paths;
+    }
+
+    /** Deletes the files immediately. Readers that hold a reference can continue. Owner only. */
+    public void delete() throws IOException {
+        close();
+        deleteFiles();
+    }
+
+    /** Deletes the files without releasing the owner's reference. Owner only. */
+    public void deleteFiles() throws IOException {
+        records.detach(); // The name may be reused soon.
+        Files.deleteIfExists(records.path());
+        indexes.deleteIfExists();
+    }
+
+    /** Releases the owner's reference. The channel closes when the last reader finishes. */
+    public void close() throws IOException {
+        records.detach();
+        records.release();
+    }
+}

@@ -1,0 +1,68 @@
+package io.millrace.log.segment;
+
+import io.millrace.common.config.TopicConfig;
+import java.io.IOException;
+
+/** Decides when the active segment is rolled by size or age, following Kafka's rules. Pure. */
+public final class RollPolicy {
+    private RollPolicy() {}
+
+    /**
+     * Returns whether appending {@code appendBytes}, up to {@code lastOffset}, requires a new segment.
+     *
+     * @param maxTimestampMs the largest timestamp to be appended; records without one do not trigger a time-based roll
+     */
+    public static boolean due(
+            LogSegment active, TopicConfig config, int appendBytes, long lastOffset, long maxTimestampMs, long nowMs)
+            throws IOException {
+        int sizeBytes = active.records().sizeBytes();
+        if (!fits(active, lastOffset)) {
+            return true;
+        }
+        if (sizeBytes == 0) {
+            return false;
+        }
+        return appendBytes > config.segmentBytes() - sizeBytes
+                || isOld(active, config, maxTimestampMs, nowMs)
+                || active.indexesAreFull();
+    }
+
+    /** Returns whether an offset fits in the four-byte relative offset that the indexes store. */
+    public static boolean fits(LogSegment segment, long offset) {
+        return offset - segment.baseOffset() <= Integer.MAX_VALUE;
+    }
+
+    private static boolean isOld(LogSegment active, TopicConfig config, long maxTimestampMs, long nowMs) {
+        long firstMs = active.firstTimestampMs();
+        // Use record timestamps if present, so that replayed data rolls as it did originally.
+        long ageMs = firstMs >= 0 ? maxTimestampMs - firstMs : nowMs - active.createdMs();
+        return ageMs > maxAgeMs(config) - jitterMs(active, config);
+    }
+
+    /** Returns when a segment is due to roll by age, assuming that its records are as old as its file. */
+    public static long untilMs(LogSegment active, TopicConfig config) {
+        long maxAgeMs = maxAgeMs(config);
+        return maxAgeMs > Long.MAX_VALUE - active.createdMs() ? Long.MAX_VALUE : active.createdMs() + maxAgeMs;
+    }
+
+    /** Only sealed segments are compacted, so max.compaction.lag.ms bounds how long one may stay active (KIP-354). */
+    private static long maxAgeMs(TopicConfig config) {
+        return config.cleanupCompact() ? Math.min(config.segmentMs(), config.maxCompactionLagMs()) : config.segmentMs();
+    }
+
+    /**
+     * Returns whether an idle active segment must roll because its records have exceeded the maximum compaction lag.
+     */
+    public static boolean keepsFromCompaction(LogSegment active, TopicConfig config, long nowMs) throws IOException {
+        return config.cleanupCompact()
+                && config.maxCompactionLagMs() < Long.MAX_VALUE
+                && active.records().sizeBytes() > 0
+                && isOld(active, config, nowMs, nowMs);
+    }
+
+    /** Spreads the rolls of logs that were created together. Deterministic for each segment. */
+    private static long jitterMs(LogSegment active, TopicConfig config) {
+        long boundMs = Math.min(config.segmentJitterMs(), maxAgeMs(config));
+        return boundMs <= 0 ? 0 : Integer.toUnsignedLong(active.records().path().hashCode() * 0x9E3779B9) % boundMs;
+    }
+}

@@ -1,0 +1,307 @@
+package io.millrace.log.segment;
+
+import io.millrace.common.Invariants;
+import io.millrace.log.file.CachedFile;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.OpenFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The log file of one segment: its path, its single channel and its logical size.
+ *
+ * <p>The partition's owner writes at a position that it tracks, so a failed or partial write never becomes part of the
+ * log. Any thread that holds a reference may read, even after the file is deleted. The file is open only while {@link
+ * OpenFiles} allows it. Invariant: bytes before {@link #sizeBytes} change only through {@link #truncateTo}.
+ */
+public final class SegmentFile {
+    private final CachedFile file;
+
+    /** One for the owner and one for each reader. Once 0, it stays 0. */
+    private final AtomicInteger references = new AtomicInteger(1);
+    /** Bytes that belong to the log; written by the owner. */
+    private volatile int sizeBytes;
+    /** Whether the file may hold bytes after {@link #sizeBytes} that must be truncated rather than overwritten. */
+    private boolean tailIsForeign;
+
+    /** The preallocated zeros after {@link #sizeBytes}; written by the owner. */
+    private @Nullable PreallocatedSpace space;
+
+    public SegmentFile(OpenFiles files, Path path, int sizeBytes) {
+        this(new CachedFile(files, path, true), sizeBytes);
+    }
+
+    private SegmentFile(CachedFile file, int sizeBytes) {
+        this.file = file;
+        this.sizeBytes = sizeBytes;
+    }
+
+    /** A file that stays open from its first use until it is released. */
+    public SegmentFile(FileOpener opener, Path path, int sizeBytes) {
+        this(OpenFiles.unlimited(opener), path, sizeBytes);
+    }
+
+    /** An empty file for a cached copy of records, which is never fsynced. */
+    public static SegmentFile ofCache(OpenFiles files, Path path) {
+        return new SegmentFile(new CachedFile(files, path, false), 0);
+    }
+
+    /** Returns the opener for this file and its siblings. */
+    public FileOpener opener() {
+        return file.opener();
+    }
+
+    public Path path() {
+        return file.path();
+    }
+
+    /** Whether a read can start without opening the file. */
+    public boolean isOpen() {
+        return file.isOpen();
+    }
+
+    CachedFile cached() {
+        return file;
+    }
+
+    public int sizeBytes() {
+        return sizeBytes;
+    }
+
+    /** Creates or empties the file and opens it, so that later writes need no new directory entry. */
+    public void create() throws IOException {
+        file.create(); // A failed roll may have left one.
+    }
+
+    /**
+     * Acquires a reference for a reader.
+     *
+     * @return false if the file has been released and must not be used
+     */
+    public boolean retain() {
+        while (true) {
+            int count = references.get();
+            if (count == 0) {
+                return false;
+            }
+            if (references.compareAndSet(count, count + 1)) {
+                return true;
+            }
+        }
+    }
+
+    /** Releases one reference. The last release closes the channel. */
+    public void release() throws IOException {
+        int left = references.decrementAndGet();
+        Invariants.check(left >= 0, "released more often than retained: %d", left);
+        if (left == 0) {
+            file.close();
+        }
+    }
+
+    /** Gives up the file's name before it is deleted or reused. Readers that hold a reference can continue. Owner. */
+    public void detach() {
+        closeSpace();
+        file.detach(references.get() > 1);
+    }
+
+    /** Fsyncs the file; see {@link FileChannel#force}. */
+    public void force(boolean withMetadata) throws IOException {
+        file.force(withMetadata);
+    }
+
+    /**
+     * Writes {@code bytes} after the logical end, normally in one system call. They are invisible to readers until
+     * {@link #accept}. On failure the caller must call {@link #reject}.
+     */
+    public void write(ByteBuffer bytes) throws IOException {
+        if (tailIsForeign) {
+            cutTail();
+        }
+        FileChannel channel = file.pin();
+        try {
+            if (space != null) {
+                space.write(channel, bytes, sizeBytes);
+            } else {
+                writeFully(channel, bytes, sizeBytes);
+            }
+        } finally {
+            file.unpinWritten();
+        }
+    }
+
+    private static void writeFully(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
+        long next = position;
+        while (bytes.hasRemaining()) {
+            next += channel.write(bytes, next);
+        }
+    }
+
+    /** Makes the next {@code byteCount} written bytes part of the log. */
+    public void accept(int byteCount) {
+        sizeBytes = Math.addExact(sizeBytes, byteCount);
+    }
+
+    /** Truncates the remains of a failed append, either now or before the next write. */
+    public void reject(Exception cause) {
+        tailIsForeign = true;
+        try {
+            cutTail();
+        } catch (IOException stillThere) {
+            cause.addSuppressed(stillThere);
+        }
+    }
+
+    private void cutTail() throws IOException {
+        closeSpace();
+        FileChannel channel = file.pin();
+        try {
+            if (channel.size() > sizeBytes) {
+                channel.truncate(sizeBytes);
+            }
+        } finally {
+            file.unpinWritten();
+        }
+        tailIsForeign = false;
+    }
+
+    /** Removes all bytes at and after {@code position}. On failure nothing is removed. */
+    public void truncateTo(int position) throws IOException {
+        Invariants.check(position <= sizeBytes, "position=%d size=%d", position, sizeBytes);
+        closeSpace();
+        FileChannel channel = file.pin();
+        try {
+            channel.truncate(position);
+        } finally {
+            file.unpinWritten();
+        }
+        sizeBytes = position;
+        tailIsForeign = false;
+    }
+
+    /**
+     * Truncates the file to its logical size, so that the next startup can trust its length.
+     *
+     * @return whether the file may have shrunk, which becomes durable with the next fsync
+     */
+    public boolean trim() throws IOException {
+        closeSpace();
+        if (!tailIsForeign) {
+            return false;
+        }
+        cutTail();
+        return true;
+    }
+
+    /** As {@link #trim}, and fsyncs the new length. */
+    public void trimForGood() throws IOException {
+        if (trim()) {
+            tailIsForeign = true; // If the fsync fails, the next call retries it.
+            force(false);
+            tailIsForeign = false;
+        }
+    }
+
+    /** Returns the preallocated bytes that remain for appends. Owner only. */
+    public int preparedBytes() {
+        return space == null ? 0 : space.leftBehind(sizeBytes);
+    }
+
+    /**
+     * Returns a task that preallocates up to {@code target}; see {@link PreallocatedSpace}. Owner only. One worker must run
+     * the task before the next is requested. Its failure is harmless.
+     */
+    public Preparation prepare(int target) {
+        PreallocatedSpace present = space == null ? new PreallocatedSpace(sizeBytes) : space;
+        space = present;
+        return () -> {
+            if (retain()) {
+                try {
+                    present.extendTo(target, opener(), path());
+                } finally {
+                    release();
+                }
+            }
+        };
+    }
+
+    /** A task that blocks on disk I/O. */
+    @FunctionalInterface
+    public interface Preparation {
+        void run() throws IOException;
+    }
+
+    /** Stops preallocation. The existing zeros are truncated before the next append. Owner only. */
+    void closeSpace() {
+        if (space != null) {
+            space.close();
+            space = null;
+            tailIsForeign = true; // Until it is truncated.
+        }
+    }
+
+    /** Reads into {@code destination} until it is full or the file ends. */
+    public void readFully(ByteBuffer destination, long position) throws IOException {
+        long next = position;
+        while (destination.hasRemaining()) {
+            int count = read(destination, next);
+            if (count < 0) {
+                return;
+            }
+            next += count;
+        }
+    }
+
+    /** As {@link FileChannel#read(ByteBuffer, long)}. */
+    int read(ByteBuffer destination, long position) throws IOException {
+        FileChannel channel = file.pin();
+        try {
+            return channel.read(destination, position);
+        } finally {
+            file.unpin();
+        }
+    }
+
+    /** As {@link FileChannel#transferTo}. */
+    public long transferTo(long position, long count, FileChannel target) throws IOException {
+        FileChannel channel = file.pin();
+        try {
+            return channel.transferTo(position, count, target);
+        } finally {
+            file.unpin();
+        }
+    }
+
+    /** Rewrites existing bytes at {@code position}, which a failed fsync may have lost. */
+    public void rewrite(ByteBuffer bytes, long position) throws IOException {
+        FileChannel channel = file.pin();
+        try {
+            writeFully(channel, bytes, position);
+        } finally {
+            file.unpinWritten();
+        }
+    }
+
+    /** As {@link #renameTo}, for a file that is being deleted and may already be missing. */
+    void setAside(Path target) throws IOException {
+        try {
+            renameTo(target);
+        } catch (NoSuchFileException gone) {
+            file.movedTo(target);
+        }
+    }
+
+    void renameTo(Path target) throws IOException {
+        file.renameTo(target);
+    }
+
+    /** Updates the path after the directory was renamed. Owner only. */
+    public void movedTo(Path directory) {
+        file.movedTo(directory.resolve(path().getFileName()));
+    }
+}

@@ -1,0 +1,246 @@
+package io.millrace.log.segment;
+
+import io.millrace.log.record.RecordBatch;
+import io.millrace.log.file.FileOpener;
+import io.millrace.log.file.FsyncFailureGuard;
+import io.millrace.log.file.LogFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The offset, time and transaction indexes of one segment. The indexes of a sealed segment are loaded lazily: the first
+ * lookup checks them, and rebuilds them from the records if they are missing or corrupt.
+ *
+ * <p>Modified by the partition's owner; any thread may perform lookups. While one thread checks the indexes, the others
+ * bypass them and use position 0, which only makes their scan longer.
+ */
+public final class SegmentIndexes {
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentIndexes.class);
+
+    private enum Trust {
+        UNCHECKED,
+        CHECKING,
+        SOUND
+    }
+
+    private final long baseOffset;
+    private final int maxBytes;
+    private final int indexIntervalBytes;
+    private final AtomicReference<Trust> trust;
+    private final TransactionIndex transactions;
+    private final FsyncFailureGuard content = new FsyncFailureGuard();
+    private volatile OffsetIndex offsets;
+    private volatile TimeIndex times;
+
+    private SegmentIndexes(
+            Path directory, long baseOffset, String suffix, int maxBytes, int indexIntervalBytes, Trust trust) {
+        Path offsetFile = LogFiles.of(directory, baseOffset, LogFiles.OFFSET_INDEX + suffix);
+        Path timeFile = LogFiles.of(directory, baseOffset, LogFiles.TIME_INDEX + suffix);
+        boolean fresh = trust == Trust.SOUND;
+        this.baseOffset = baseOffset;
+        this.maxBytes = maxBytes;
+        this.indexIntervalBytes = indexIntervalBytes;
+        this.trust = new AtomicReference<>(trust);
+        this.offsets = fresh
+                ? OffsetIndex.create(offsetFile, baseOffset, maxBytes)
+                : OffsetIndex.open(offsetFile, baseOffset, maxBytes);
+        this.times = fresh
+                ? TimeIndex.create(timeFile, baseOffset, maxBytes)
+                : TimeIndex.open(timeFile, baseOffset, maxBytes);
+        this.transactions = TransactionIndex.open(
+                LogFiles.of(directory, baseOffset, LogFiles.TRANSACTION_INDEX + suffix), baseOffset);
+    }
+
+    /** Creates empty active indexes. */
+    public static SegmentIndexes create(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
+        return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, Trust.SOUND);
+    }
+
+    /** Creates empty active indexes with the file names of an unfinished compaction. */
+    public static SegmentIndexes createCleaned(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
+        return new SegmentIndexes(directory, baseOffset, LogFiles.CLEANED, maxBytes, indexIntervalBytes, Trust.SOUND);
+    }
+
+    /** Opens sealed indexes, whose files may be missing or corrupt. */
+    public static SegmentIndexes open(Path directory, long baseOffset, int maxBytes, int indexIntervalBytes) {
+        return new SegmentIndexes(directory, baseOffset, "", maxBytes, indexIntervalBytes, Trust.UNCHECKED);
+    }
+
+    public TransactionIndex transactions() {
+        return transactions;
+    }
+
+    // --- Lookups: any thread ---
+
+    /** Returns an offset above all batches before {@code position}, or empty if the index has none. */
+    public OptionalLong offsetAtOrBehind(int position, SegmentFile records) throws IOException {
+        return isSound(records) ? offsets.offsetAtOrBehind(position) : OptionalLong.empty();
+    }
+
+    /** Returns the position from which to scan for the batch that contains {@code offset}. */
+    public int positionOf(long offset, SegmentFile records) throws IOException {
+        return isSound(records) ? offsets.lookup(offset) : 0;
+    }
+
+    /** Returns a lower bound on the offset of the first record with a timestamp at or after {@code timestampMs}. */
+    public long offsetBefore(long timestampMs, SegmentFile records) throws IOException {
+        return isSound(records) ? times.lookup(timestampMs).offset() : baseOffset;
+    }
+
+    /** Returns the largest timestamp in the time index, or -1. */
+    long lastTimestampMs(SegmentFile records) throws IOException {
+        return isSound(records) ? times.lastEntry().timestampMs() : RecordBatch.NO_TIMESTAMP;
+    }
+
+    private boolean isSound(SegmentFile records) throws IOException {
+        if (trust.get() == Trust.SOUND) {
+            return true;
+        }
+        if (!trust.compareAndSet(Trust.UNCHECKED, Trust.CHECKING)) {
+            return trust.get() == Trust.SOUND;
+        }
+        boolean sound = false;
+        try {
+            Optional<String> damage = damage();
+            if (damage.isPresent()) {
+                LOG.warn("Rebuilding the indexes of {}: an index {}", records.path(), damage.get());
+                rebuild(records);
+            }
+            sound = true;
+        } finally {
+            trust.set(sound ? Trust.SOUND : Trust.UNCHECKED);
+        }
+        return true;
+    }
+
+    private Optional<String> damage() throws IOException {
+        Optional<String> offsetDamage = offsets.damage();
+        return offsetDamage.isPresent() ? offsetDamage : times.damage();
+    }
+
+    /** Builds new index files next to those in use. Reads only batch headers. */
+    private void rebuild(SegmentFile records) throws IOException {
+        SegmentIndexes fresh =
+                create(Objects.requireNonNull(records.path().getParent()), baseOffset, maxBytes, indexIntervalBytes);
+        LogSegment scratch = new LogSegment(baseOffset, records, fresh, indexIntervalBytes, 0);
+        scratch.activate();
+        ByteBuffer window = ByteBuffer.allocate(BatchCursor.SCAN_WINDOW_BYTES);
+        BatchCursor cursor = new BatchCursor(records, 0, records.sizeBytes(), window);
+        while (cursor.next()) {
+            scratch.note(cursor.batch(), cursor.position());
+        }
+        scratch.failIfDamaged(cursor);
+        scratch.seal();
+        offsets = fresh.offsets;
+        times = fresh.times;
+    }
+
+    // --- Changes: owner only ---
+
+    void append(long lastOffset, int position, long maxTimestampMs, long offsetOfMaxTimestamp) throws IOException {
+        offsets.append(lastOffset, position);
+        times.maybeAppend(maxTimestampMs, offsetOfMaxTimestamp);
+        if (offsets.isFlushDue()) {
+            try {
+                persist();
+            } catch (IOException stillOnHeap) {
+                // segment.index.bytes bounds the buffered entries, and the log's next flush reports a persistent
+                // failure.
+                LOG.debug("Failed to write {}, will retry", offsets.file(), stillOnHeap);
+            }
+        }
+    }
+
+    boolean full() throws IOException {
+        return offsets.isFull() || times.isFull();
+    }
+
+    /** Trims preallocated zeros from the index files of a sealed segment. Must be called before there are readers. */
+    public void dropZeros() throws IOException {
+        offsets.dropZeros(maxBytes);
+        times.dropZeros(maxBytes);
+    }
+
+    /** Makes the indexes of a sealed segment appendable again, keeping their entries. Corrupt ones are cleared. */
+    public void activate() throws IOException {
+        if (trust.get() == Trust.SOUND || damage().isEmpty()) {
+            offsets.activate();
+            times.activate();
+        } else {
+            clear();
+        }
+        trust.set(Trust.SOUND);
+    }
+
+    /** Clears the offset and time indexes for a rebuild and makes them active. */
+    public void clear() throws IOException {
+        offsets.clear();
+        times.clear();
+        trust.set(Trust.SOUND);
+    }
+
+    public long lastIndexedOffset() throws IOException {
+        return offsets.lastOffset();
+    }
+
+    public void truncateTo(long offsetExclusive) throws IOException {
+        offsets.truncateTo(offsetExclusive);
+        times.truncateTo(offsetExclusive);
+    }
+
+    public TimeIndex.Entry lastTime() throws IOException {
+        return times.lastEntry();
+    }
+
+    /** Writes new entries to the files, without an fsync. */
+    void persist() throws IOException {
+        times.flush(); // First: recovery assumes that the time index covers what the offset index covers.
+        offsets.flush();
+    }
+
+    void seal(long maxTimestampMs, long offsetOfMaxTimestamp) throws IOException {
+        times.maybeAppend(maxTimestampMs, offsetOfMaxTimestamp);
+        persist(); // If this fails, both indexes stay active.
+        offsets.seal();
+        times.seal();
+    }
+
+    /** Fsyncs the index files. Any thread. */
+    public void force(FileOpener opener) throws IOException {
+        for (Path file : List.of(offsets.file(), times.file())) {
+            if (Files.exists(file)) {
+                content.force(opener, file);
+            }
+        }
+    }
+
+    /** Rebuilds the indexes of a sealed segment after a failed fsync. */
+    public void restore(SegmentFile records) {
+        content.restore(() -> rebuild(records));
+    }
+
+    void rename(Path directory, String suffix) throws IOException {
+        offsets.renameTo(LogFiles.of(directory, baseOffset, LogFiles.OFFSET_INDEX + suffix));
+        times.renameTo(LogFiles.of(directory, baseOffset, LogFiles.TIME_INDEX + suffix));
+        transactions.renameTo(LogFiles.of(directory, baseOffset, LogFiles.TRANSACTION_INDEX + suffix));
+    }
+
+    public List<Path> paths() {
+        return List.of(offsets.file(), times.file(), transactions.file());
+    }
+
+    public void deleteIfExists() throws IOException {
+        offsets.deleteIfExists();
+        times.deleteIfExists();
+        transactions.deleteIfExists();
+    }
+}

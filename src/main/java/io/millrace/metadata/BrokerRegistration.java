@@ -1,0 +1,91 @@
+package io.millrace.metadata;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A registered broker and its endpoints. Immutable.
+ *
+ * @param incarnation generated each time the broker process starts
+ * @param brokerEpoch incremented on every registration; a follower with a stale broker epoch must not join an ISR
+ *     (KIP-903)
+ * @param state determines whether the broker may lead partitions and be in an ISR
+ * @param draining whether the broker is being decommissioned: it gets no new replicas, and its existing ones are
+ *     reassigned
+ */
+public record BrokerRegistration(
+        int nodeId,
+        UUID incarnation,
+        long brokerEpoch,
+        List<Endpoint> endpoints,
+        Optional<String> rack,
+        State state,
+        boolean draining) {
+    /**
+     * Incarnation of a standalone broker, which need not be distinguished from another process with the same node ID.
+     */
+    public static final UUID ALONE = new UUID(0, 0);
+
+    /**
+     * Incarnation of a broker whose cluster was restored from remote storage and that has not started since. Its old
+     * disks are lost.
+     */
+    public static final UUID RESTORED = new UUID(0, 1);
+
+    /** The lifecycle state of a broker. */
+    public enum State {
+        /** Registered but not ready yet. Otherwise treated as fenced. */
+        STARTING,
+        /**
+         * Down, or ready but not yet seen by the controller. Leads no partitions and leaves every ISR that has other
+         * members.
+         */
+        FENCED,
+        /** Eligible for leadership and ISR membership. */
+        ACTIVE,
+        /** In controlled shutdown: alive, but leads no partitions and leaves the ISRs. */
+        STOPPING
+    }
+
+    public BrokerRegistration {
+        endpoints = List.copyOf(endpoints);
+    }
+
+    /** Creates the registration of a standalone broker, which is always active. */
+    public BrokerRegistration(int nodeId, List<Endpoint> endpoints, Optional<String> rack) {
+        this(nodeId, ALONE, 0, endpoints, rack, State.ACTIVE, false);
+    }
+
+    /** Returns whether the broker is eligible for leadership and ISR membership. */
+    public boolean active() {
+        return state == State.ACTIVE;
+    }
+
+    /** Returns whether the broker is available to clients. */
+    public boolean reachable() {
+        return state == State.ACTIVE || state == State.STOPPING;
+    }
+
+    /** Returns a copy with the given state. */
+    public BrokerRegistration in(State changed) {
+        return new BrokerRegistration(nodeId, incarnation, brokerEpoch, endpoints, rack, changed, draining);
+    }
+
+    /** Returns this registration as it is after a cluster restore. */
+    public BrokerRegistration restored() {
+        return new BrokerRegistration(nodeId, RESTORED, brokerEpoch, endpoints, rack, state, draining);
+    }
+
+    /** Returns a copy with the given draining flag. */
+    public BrokerRegistration draining(boolean changed) {
+        return new BrokerRegistration(nodeId, incarnation, brokerEpoch, endpoints, rack, state, changed);
+    }
+
+    /**
+     * One listener of a broker.
+     *
+     * @param host the advertised host; if empty, responses carry the host that the client connected to
+     */
+    public record Endpoint(String listener, String host, int port) {}
+}

@@ -1,0 +1,63 @@
+package io.millrace.metadata;
+
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The kinds of {@link MetadataChange}, ordered by feature level. Levels only grow, and a version that supports one
+ * level supports all lower ones. A cluster accepts a change only once all brokers support its kind; see {@link
+ * ClusterState#level}. To add a kind, add a constant here, return it from the change's {@link MetadataChange#kind}, and
+ * extend the metadata log codec.
+ */
+public enum ChangeKind {
+    /** The baseline: the highest level supported by every version for which upgrades are guaranteed. */
+    FIRST(19, "Topics and configs"),
+    KAFKA_TAKEN_OVER(20, "Metadata imported from Kafka"),
+    USER(21, "Users"),
+    SHARED_SECRET(22, "Users and sessions"),
+    ACCESS_RULE(23, "ACLs"),
+    QUOTA(24, "Quotas"),
+    CLIENT_METRICS(25, "Client metrics subscriptions"),
+    ROLE(26, "Roles"),
+    DELEGATION_TOKEN(27, "Delegation tokens"),
+    LEVEL(28, "The feature level"),
+    JOURNALS_ELECT(29, "The quorum election mode"),
+    MIRROR_LINK(30, "Mirror links"),
+    MIRROR_LINK_END(31, "Mirror links"),
+    MIRROR_TOPIC(32, "Mirror topics"),
+    TIER(40, "Tiered storage metadata"),
+    /** Has no metadata change. Brokers at this level understand streams group records. */
+    STREAMS_GROUPS(45, "Streams groups"),
+    SHELVED_TOPIC(50, "Soft-deleted topics"),
+    /** Has no metadata change. Brokers at this level confirm to a leader whether they follow it. */
+    TERM_CHECKS(55, "Leader epoch checks"),
+    /** A mirror link together with its {@link MirrorOptions}. */
+    MIRROR_LINK_OPTIONS(60, "The pause, throttle and ACL sync of a mirror link"),
+    /** Has no metadata change. Brokers at this level can restore from backup bundles. */
+    BACKUP_BUNDLES(65, "Backup bundles");
+
+    /** The highest feature level that this version supports. */
+    public static final int HIGHEST = values()[values().length - 1].number;
+
+    private final int number;
+    private final String subject;
+
+    ChangeKind(int number, String subject) {
+        this.number = number;
+        this.subject = subject;
+    }
+
+    /** Returns the kind with this number; empty if only newer versions know it, or if all versions support it. */
+    public static Optional<ChangeKind> numbered(int number) {
+        return Arrays.stream(values()).filter(kind -> kind.number == number).findFirst();
+    }
+
+    public int number() {
+        return number;
+    }
+
+    /** Returns what changes of this kind affect, as the subject of a sentence such as "... cannot be changed". */
+    public String subject() {
+        return subject;
+    }
+}

@@ -1,0 +1,126 @@
+package io.millrace.metadata;
+
+import io.millrace.common.PersistentMap;
+import io.millrace.common.TopicId;
+import io.millrace.security.access.Access;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An immutable snapshot of the cluster metadata as this broker sees it. A change produces a new image, so readers of
+ * the old one are unaffected.
+ *
+ * @param version incremented on every change
+ * @param dynamicConfigs broker and group configs; topic configs are in the topic registrations
+ * @param security credentials, ACLs, quotas and delegation tokens
+ * @param mirrors the links to other clusters and their mirror topics
+ * @param tiers what each partition has in remote storage; includes deleted topics until their objects are deleted
+ */
+public record ClusterImage(
+        String clusterId,
+        long version,
+        int controllerId,
+        Map<Integer, BrokerRegistration> brokers,
+        Map<String, TopicRegistration> topicsByName,
+        Map<TopicId, TopicRegistration> topicsById,
+        DynamicConfigs dynamicConfigs,
+        SecurityImage security,
+        MirrorImage mirrors,
+        Map<TieredPartitionId, RemoteLogRange> tiers) {
+    /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
+    public static final int CLUSTER_DEFAULT = -1;
+
+    /** Creates an image without mirrors. */
+    public ClusterImage(
+            String clusterId,
+            long version,
+            int controllerId,
+            Map<Integer, BrokerRegistration> brokers,
+            Map<String, TopicRegistration> topicsByName,
+            Map<TopicId, TopicRegistration> topicsById,
+            DynamicConfigs dynamicConfigs,
+            SecurityImage security) {
+        this(
+                clusterId,
+                version,
+                controllerId,
+                brokers,
+                topicsByName,
+                topicsById,
+                dynamicConfigs,
+                security,
+                MirrorImage.NONE,
+                PersistentMap.empty());
+    }
+
+    /** Creates an image without users. */
+    public ClusterImage(
+            String clusterId,
+            long version,
+            int controllerId,
+            Map<Integer, BrokerRegistration> brokers,
+            Map<String, TopicRegistration> topicsByName,
+            Map<TopicId, TopicRegistration> topicsById,
+            DynamicConfigs dynamicConfigs) {
+        this(clusterId, version, controllerId, brokers, topicsByName, topicsById, dynamicConfigs, SecurityImage.NONE);
+    }
+
+    /** Returns this image without the topics that the caller is not authorized to see. */
+    public ClusterImage seenBy(Access access) {
+        return access == Access.EVERYTHING
+                ? this
+                : new ClusterImage(
+                        clusterId,
+                        version,
+                        controllerId,
+                        brokers,
+                        new AuthorizedTopics<>(topicsByName, access),
+                        new AuthorizedTopics<>(topicsById, access),
+                        dynamicConfigs,
+                        security,
+                        MirrorImage.NONE,
+                        tiers);
+    }
+
+    /**
+     * Returns the brokers that clients can be directed to, in no particular order: those that are neither down nor
+     * still starting.
+     */
+    public List<BrokerRegistration> reachableBrokers() {
+        return brokers.values().stream().filter(BrokerRegistration::reachable).toList();
+    }
+
+    /**
+     * Returns the brokers that the given broker lists in its responses. A broker that is not active itself lists all
+     * brokers, since they may be starting too. librdkafka forgets every broker that a response omits, and never
+     * recovers from an empty list.
+     */
+    public List<BrokerRegistration> brokersNamedBy(int nodeId) {
+        BrokerRegistration own = brokers.get(nodeId);
+        return own == null || own.reachable() ? reachableBrokers() : List.copyOf(brokers.values());
+    }
+
+    /** Returns the partition's replicas that are on unreachable brokers. */
+    public List<Integer> offlineReplicas(PartitionRegistration partition) {
+        return partition.replicas().stream()
+                .filter(node -> {
+                    BrokerRegistration broker = brokers.get(node);
+                    return broker == null || !broker.reachable();
+                })
+                .toList();
+    }
+
+    /** Returns what the partition has in remote storage. */
+    public Optional<RemoteLogRange> tier(TopicId topicId, int partition) {
+        return Optional.ofNullable(tiers.get(new TieredPartitionId(topicId, partition)));
+    }
+
+    public Optional<TopicRegistration> topic(String name) {
+        return Optional.ofNullable(topicsByName.get(name));
+    }
+
+    public Optional<TopicRegistration> topic(TopicId id) {
+        return Optional.ofNullable(topicsById.get(id));
+    }
+}

@@ -1,0 +1,242 @@
+package io.millrace.metadata;
+
+import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.BrokerUnregistered;
+import io.millrace.metadata.MetadataChange.ClientMetricsChanged;
+import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.ControllerElected;
+import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
+import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
+import io.millrace.metadata.MetadataChange.GroupConfigChanged;
+import io.millrace.metadata.MetadataChange.JournalsElect;
+import io.millrace.metadata.MetadataChange.KafkaTakenOver;
+import io.millrace.metadata.MetadataChange.LevelRaised;
+import io.millrace.metadata.MetadataChange.MirrorLinked;
+import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
+import io.millrace.metadata.MetadataChange.MirrorUnlinked;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.MetadataChange.PartitionsAdded;
+import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.QuotaChanged;
+import io.millrace.metadata.MetadataChange.RoleChanged;
+import io.millrace.metadata.MetadataChange.SecretShared;
+import io.millrace.metadata.MetadataChange.SessionsEnded;
+import io.millrace.metadata.MetadataChange.TierChanged;
+import io.millrace.metadata.MetadataChange.TokenChanged;
+import io.millrace.metadata.MetadataChange.TopicConfigChanged;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MetadataChange.TopicDeleted;
+import io.millrace.metadata.MetadataChange.TopicShelved;
+import io.millrace.metadata.MetadataChange.UserChanged;
+import io.millrace.common.PersistentMap;
+import io.millrace.common.TopicId;
+import io.millrace.security.quota.QuotaEntity;
+import io.millrace.security.quota.QuotaKind;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.AclSet;
+import io.millrace.security.access.ResourcePattern;
+import io.millrace.security.access.Roles;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** A mutable builder for the next {@link ClusterState}. Confined to the call that creates it. */
+final class ClusterStateBuilder {
+    private String clusterId;
+    private int controllerId;
+    private int controllerEpoch;
+    private final Map<Integer, BrokerRegistration> brokers;
+    private PersistentMap<String, TopicRegistration> byName;
+    private PersistentMap<TopicId, TopicRegistration> byId;
+    private DynamicConfigs dynamicConfigs;
+    private SecurityImage security;
+    private MirrorImage mirrors;
+    private PersistentMap<TieredPartitionId, RemoteLogRange> tiers;
+    private final Map<TopicId, Set<Integer>> deleted;
+    private long nextProducerId;
+    private ImportedKafkaMetadata legacy;
+    private int level;
+    private boolean journalsElect;
+    private final Map<TopicId, SoftDeletedTopic> shelved;
+
+    /**
+     * Pending partition replacements by topic, applied when the topic is next read. A broker failure can change a
+     * thousand partitions of one topic at once, and applying each separately would copy the whole partition list every
+     * time.
+     */
+    private final Map<TopicId, List<PartitionRegistration>> replaced = new HashMap<>();
+
+    ClusterStateBuilder(ClusterState state) {
+        ClusterImage image = state.image();
+        clusterId = image.clusterId();
+        controllerId = image.controllerId();
+        controllerEpoch = state.controllerEpoch();
+        brokers = new HashMap<>(image.brokers());
+        byName = PersistentMap.copyOf(image.topicsByName());
+        byId = PersistentMap.copyOf(image.topicsById());
+        dynamicConfigs = image.dynamicConfigs();
+        security = image.security();
+        mirrors = image.mirrors();
+        tiers = PersistentMap.copyOf(image.tiers());
+        deleted = new HashMap<>(state.deletedTopics());
+        nextProducerId = state.nextProducerId();
+        legacy = state.legacy();
+        level = state.level();
+        journalsElect = state.journalsElect();
+        shelved = new HashMap<>(state.shelved());
+    }
+
+    void apply(MetadataChange change) {
+        if (change instanceof ClusterNamed named) {
+            clusterId = named.clusterId();
+        } else if (change instanceof TopicCreated created) {
+            put(created.topic());
+        } else if (change instanceof PartitionsAdded added) {
+            topic(added.topicId()).ifPresent(topic -> put(topic.withPartitions(added.partitions())));
+        } else if (change instanceof PartitionChanged changed) {
+            replace(changed);
+        } else if (change instanceof TopicConfigChanged config) {
+            topic(config.topicId()).ifPresent(topic -> put(topic.withOverrides(config.overrides())));
+        } else if (change instanceof TopicDeleted gone) {
+            topic(gone.topicId()).ifPresent(this::remove);
+            deleted.put(gone.topicId(), Set.copyOf(gone.holders()));
+        } else if (change instanceof DeletedTopicCleared cleared) {
+            clear(cleared);
+        } else if (change instanceof DeletedTopicForgotten forgotten) {
+            deleted.remove(forgotten.topicId());
+        } else if (change instanceof BrokerConfigChanged config) {
+            dynamicConfigs = dynamicConfigs.withBroker(config.nodeId(), config.overrides());
+        } else if (change instanceof GroupConfigChanged config) {
+            dynamicConfigs = dynamicConfigs.withGroup(config.groupId(), config.overrides());
+        } else if (change instanceof ClientMetricsChanged metrics) {
+            dynamicConfigs = dynamicConfigs.withClientMetrics(metrics.subscription(), metrics.overrides());
+        } else if (change instanceof BrokerRegistered registered) {
+            brokers.put(registered.broker().nodeId(), registered.broker());
+        } else if (change instanceof BrokerUnregistered unregistered) {
+            brokers.remove(unregistered.nodeId());
+        } else if (change instanceof ControllerElected elected) {
+            controllerId = elected.nodeId();
+            controllerEpoch = elected.controllerEpoch();
+        } else if (change instanceof UserChanged user) {
+            security = security.with(security.users().with(user.user(), user.credentials()));
+        } else if (change instanceof SessionsEnded sessions) {
+            security = security.with(security.users().withEnded(sessions.ended()));
+        } else if (change instanceof QuotaChanged quota) {
+            limit(quota.entity(), quota.limits());
+        } else if (change instanceof TokenChanged token) {
+            security = security.with(security.tokens().with(token.id(), token.token()));
+        } else if (change instanceof SecretShared shared) {
+            security = security.with(security.users().withSecret(shared.secret().reveal()));
+        } else if (change instanceof ProducerIdsClaimed claimed) {
+            nextProducerId = Math.max(nextProducerId, claimed.nextProducerId());
+        } else if (change instanceof KafkaTakenOver taken) {
+            legacy = taken.legacy();
+            security = security.with(ImportedUsers.adopt(legacy, security.users()));
+            ImportedAcls.of(legacy).forEach(this::rule);
+            ImportedQuotas.of(legacy).limits().forEach(this::limit);
+            security = security.with(ImportedTokens.of(legacy));
+        } else if (change instanceof AccessRuled ruled) {
+            rule(ruled.pattern(), ruled.rules());
+        } else if (change instanceof RoleChanged role) {
+            give(role.role(), role.members());
+        } else if (change instanceof LevelRaised raised) {
+            level = Math.max(level, raised.level());
+        } else if (change instanceof MirrorLinked linked) {
+            mirrors = mirrors.with(linked.link());
+            nextProducerId = Math.max(nextProducerId, linked.link().firstProducerId());
+        } else if (change instanceof MirrorUnlinked unlinked) {
+            mirrors = mirrors.without(unlinked.name());
+        } else if (change instanceof MirrorTopicChanged mirror) {
+            mirrors = mirrors.with(mirror.topicId(), mirror.as());
+        } else if (change instanceof TierChanged tier) {
+            TieredPartitionId key = new TieredPartitionId(tier.topicId(), tier.partition());
+            tiers = tier.mark().map(mark -> tiers.with(key, mark)).orElseGet(() -> tiers.without(key));
+        } else if (change instanceof TopicShelved shelf) {
+            shelf.as()
+                    .ifPresentOrElse(
+                            topic -> shelved.put(shelf.topicId(), topic), () -> shelved.remove(shelf.topicId()));
+        } else if (change instanceof JournalsElect) {
+            journalsElect = true;
+        }
+    }
+
+    private void limit(QuotaEntity entity, Map<QuotaKind, Double> limits) {
+        security = security.with(security.quotas().with(entity, limits));
+    }
+
+    private void rule(ResourcePattern pattern, List<AclEntry> rules) {
+        PersistentMap<ResourcePattern, List<AclEntry>> before =
+                PersistentMap.copyOf(security.rules().byPattern());
+        security = security.with(new AclSet(
+                rules.isEmpty() ? before.without(pattern) : before.with(pattern, List.copyOf(rules)),
+                security.rules().roles()));
+    }
+
+    private void give(String role, Set<String> members) {
+        PersistentMap<String, Set<String>> before =
+                PersistentMap.copyOf(security.rules().roles().members());
+        security = security.with(new AclSet(
+                security.rules().byPattern(),
+                new Roles(members.isEmpty() ? before.without(role) : before.with(role, members))));
+    }
+
+    private void replace(PartitionChanged changed) {
+        if (byId.containsKey(changed.topicId())) {
+            replaced.computeIfAbsent(changed.topicId(), id -> new ArrayList<>()).add(changed.partition());
+        }
+    }
+
+    private Optional<TopicRegistration> topic(TopicId id) {
+        settle(id);
+        return Optional.ofNullable(byId.get(id));
+    }
+
+    private void settle(TopicId id) {
+        TopicRegistration topic = byId.get(id);
+        List<PartitionRegistration> changed = replaced.remove(id);
+        if (topic != null && changed != null) {
+            put(topic.withReplaced(changed));
+        }
+    }
+
+    private void put(TopicRegistration topic) {
+        byName = byName.with(topic.name(), topic);
+        byId = byId.with(topic.id(), topic);
+    }
+
+    private void remove(TopicRegistration topic) {
+        byName = byName.without(topic.name());
+        byId = byId.without(topic.id());
+    }
+
+    /** Removes a holder of a deleted topic, and forgets the topic after the last one. */
+    private void clear(DeletedTopicCleared cleared) {
+        deleted.computeIfPresent(cleared.topicId(), (id, holders) -> {
+            Set<Integer> left = new HashSet<>(holders);
+            left.remove(cleared.nodeId());
+            return left.isEmpty() ? null : Set.copyOf(left);
+        });
+    }
+
+    ClusterState finish(long version) {
+        List.copyOf(replaced.keySet()).forEach(this::settle);
+        ClusterImage image = new ClusterImage(
+                clusterId,
+                version,
+                controllerId,
+                Map.copyOf(brokers),
+                byName,
+                byId,
+                dynamicConfigs,
+                security,
+                mirrors,
+                tiers);
+        return new ClusterState(image, controllerEpoch, deleted, nextProducerId, legacy, level, journalsElect, shelved);
+    }
+}

@@ -1,0 +1,30 @@
+package io.millrace.metadata;
+
+/** Read access to the current metadata image. Thread-safe because images are immutable. */
+public interface ClusterView {
+    ClusterImage image();
+
+    /**
+     * Returns the latest committed image, which this broker may not have applied yet. Use it only for information about
+     * other brokers, such as leader hints: during a leader change, the applied image would send clients back to the old
+     * leader.
+     */
+    default ClusterImage newestImage() {
+        return image();
+    }
+
+    /**
+     * Returns the controller epoch, which is incremented on every controller election; 0 if no controller is elected.
+     */
+    default int controllerEpoch() {
+        return 0;
+    }
+
+    /**
+     * Returns the feature level: the number of the highest {@link ChangeKind} that all brokers are known to support; 0
+     * if there are no other brokers to agree with.
+     */
+    default int level() {
+        return 0;
+    }
+}

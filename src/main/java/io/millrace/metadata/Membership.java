@@ -1,0 +1,29 @@
+package io.millrace.metadata;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Port to cluster membership: the brokers that this one is connected to. It is only a hint: it may lag, and in a
+ * network partition each side sees the other as down. All implementations are thread-safe.
+ */
+public interface Membership {
+    /** Returns the incarnations of the live brokers by node ID, oldest member first, including this broker. */
+    Map<Integer, UUID> members();
+
+    /**
+     * Returns the number of the highest {@link ChangeKind} that each member supports; {@link ChangeKind#FIRST} if a
+     * member does not advertise one.
+     */
+    Map<Integer, Integer> followed();
+
+    /**
+     * Returns the brokers that have left and whose hosts confirm that they are not running. An unreachable broker is
+     * not included. Blocks for seconds.
+     */
+    Set<Integer> stopped();
+
+    /** Registers a listener that is called after every membership change. It runs on any thread and must not block. */
+    void onChange(Runnable listener);
+}

@@ -1,0 +1,247 @@
+package io.millrace.metadata;
+
+import io.millrace.common.Secret;
+import io.millrace.common.TopicId;
+import io.millrace.security.quota.QuotaEntity;
+import io.millrace.security.quota.QuotaKind;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.ResourcePattern;
+import io.millrace.security.delegation.DelegationToken;
+import io.millrace.security.login.RevokedSessions;
+import io.millrace.security.login.ScramCredential;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One change to the cluster metadata. Changes are written to the metadata log and replayed to build images. A change
+ * carries the resulting value rather than a delta, so applying it is idempotent. Immutable.
+ */
+public sealed interface MetadataChange {
+    /** Returns the feature level that a broker must support to receive this change. */
+    default ChangeKind kind() {
+        return ChangeKind.FIRST;
+    }
+
+    /** Sets the cluster ID. The first change in every metadata log. */
+    record ClusterNamed(String clusterId) implements MetadataChange {}
+
+    /** Creates a topic, or replaces its registration. */
+    record TopicCreated(TopicRegistration topic) implements MetadataChange {}
+
+    /** Adds partitions after a topic's existing ones. */
+    record PartitionsAdded(TopicId topicId, List<PartitionRegistration> partitions) implements MetadataChange {
+        public PartitionsAdded {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /** Sets the leader, epochs, replicas and ISR of a partition. */
+    record PartitionChanged(TopicId topicId, PartitionRegistration partition) implements MetadataChange {}
+
+    /**
+     * Deletes a topic. Its ID is retained until no log directory holds the topic.
+     *
+     * @param holders the brokers that had replicas of it
+     */
+    record TopicDeleted(TopicId topicId, List<Integer> holders) implements MetadataChange {
+        public TopicDeleted {
+            holders = List.copyOf(holders);
+        }
+    }
+
+    /** A broker has removed its replicas of a deleted topic. */
+    record DeletedTopicCleared(TopicId topicId, int nodeId) implements MetadataChange {}
+
+    /** No log directory holds the deleted topic any longer. */
+    record DeletedTopicForgotten(TopicId topicId) implements MetadataChange {}
+
+    /** Replaces a topic's config overrides. */
+    record TopicConfigChanged(TopicId topicId, Map<String, String> overrides) implements MetadataChange {
+        public TopicConfigChanged {
+            overrides = Map.copyOf(overrides);
+        }
+    }
+
+    /** Replaces the dynamic configs of a broker, or the cluster-wide defaults. */
+    record BrokerConfigChanged(int nodeId, Map<String, String> overrides) implements MetadataChange {
+        public BrokerConfigChanged {
+            overrides = Map.copyOf(overrides);
+        }
+
+        /** Omits the values, which may include passwords. */
+        @Override
+        public String toString() {
+            return "BrokerConfigChanged[" + nodeId + ", " + overrides.keySet() + "]";
+        }
+    }
+
+    /** Replaces the dynamic configs of a group, which need not exist. */
+    record GroupConfigChanged(String groupId, Map<String, String> overrides) implements MetadataChange {
+        public GroupConfigChanged {
+            overrides = Map.copyOf(overrides);
+        }
+    }
+
+    /** Replaces a client metrics subscription. Empty configs delete it. */
+    record ClientMetricsChanged(String subscription, Map<String, String> overrides) implements MetadataChange {
+        public ClientMetricsChanged {
+            overrides = Map.copyOf(overrides);
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.CLIENT_METRICS;
+        }
+    }
+
+    /** Registers a broker, or updates its registration. */
+    record BrokerRegistered(BrokerRegistration broker) implements MetadataChange {}
+
+    /** Removes a broker from the cluster. */
+    record BrokerUnregistered(int nodeId) implements MetadataChange {}
+
+    /**
+     * Makes a broker the controller, which is responsible for leader elections and for advancing reassignments.
+     *
+     * @param controllerEpoch incremented on every controller election
+     */
+    record ControllerElected(int nodeId, int controllerEpoch) implements MetadataChange {}
+
+    /** Replaces the ACLs of a resource pattern. The list may be empty. */
+    record AccessRuled(ResourcePattern pattern, List<AclEntry> rules) implements MetadataChange {
+        public AccessRuled {
+            rules = List.copyOf(rules);
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.ACCESS_RULE;
+        }
+    }
+
+    /** Replaces the metadata imported from Kafka that has no dedicated representation. */
+    record KafkaTakenOver(ImportedKafkaMetadata legacy) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.KAFKA_TAKEN_OVER;
+        }
+    }
+
+    /** Replaces a user's credentials. An empty list deletes the user. */
+    record UserChanged(String user, List<ScramCredential> credentials) implements MetadataChange {
+        public UserChanged {
+            credentials = List.copyOf(credentials);
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.USER;
+        }
+    }
+
+    /** Replaces the set of browser sessions that were revoked before their expiry. */
+    record SessionsEnded(RevokedSessions ended) implements MetadataChange {}
+
+    /** Replaces the users and groups that have a role. An empty set deletes the role. */
+    record RoleChanged(String role, Set<String> members) implements MetadataChange {
+        public RoleChanged {
+            members = Set.copyOf(members);
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.ROLE;
+        }
+    }
+
+    /** Replaces the quotas of an entity. The map may be empty. */
+    record QuotaChanged(QuotaEntity entity, Map<QuotaKind, Double> limits) implements MetadataChange {
+        public QuotaChanged {
+            limits = Map.copyOf(limits);
+        }
+
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.QUOTA;
+        }
+    }
+
+    /** Creates or updates a delegation token, or deletes it if {@code token} is empty. */
+    record TokenChanged(String id, Optional<DelegationToken> token) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.DELEGATION_TOKEN;
+        }
+    }
+
+    /** Sets the secret that the brokers share. */
+    record SecretShared(Secret secret) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.SHARED_SECRET;
+        }
+    }
+
+    /** Creates or updates a mirror link to another cluster. */
+    record MirrorLinked(MirrorLink link) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return link.options().equals(MirrorOptions.DEFAULT)
+                    ? ChangeKind.MIRROR_LINK
+                    : ChangeKind.MIRROR_LINK_OPTIONS;
+        }
+    }
+
+    /** Deletes a mirror link. Its topics become regular local topics. */
+    record MirrorUnlinked(String name) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.MIRROR_LINK_END;
+        }
+    }
+
+    /** Sets the mirroring state of a topic. */
+    record MirrorTopicChanged(TopicId topicId, MirrorTopic as) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.MIRROR_TOPIC;
+        }
+    }
+
+    /** Sets what a partition has in remote storage; {@code mark} is empty if it has nothing. */
+    record TierChanged(TopicId topicId, int partition, Optional<RemoteLogRange> mark) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.TIER;
+        }
+    }
+
+    /** Marks a deleted topic as restorable; {@code as} is empty once it has been restored or no longer can be. */
+    record TopicShelved(TopicId topicId, Optional<SoftDeletedTopic> as) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.SHELVED_TOPIC;
+        }
+    }
+
+    /** Switches the metadata quorum to leader election for ordering commits. */
+    record JournalsElect() implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.JOURNALS_ELECT;
+        }
+    }
+
+    /** All producer IDs below {@code nextProducerId} have been allocated. */
+    record ProducerIdsClaimed(long nextProducerId) implements MetadataChange {}
+
+    /** Raises the feature level. A broker that does not support the new level cannot be part of the cluster. */
+    record LevelRaised(int level) implements MetadataChange {
+        @Override
+        public ChangeKind kind() {
+            return ChangeKind.LEVEL;
+        }
+    }
+}

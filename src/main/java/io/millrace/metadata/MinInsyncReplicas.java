@@ -1,0 +1,45 @@
+package io.millrace.metadata;
+
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves a topic's effective {@code min.insync.replicas} cheaply, for callers that repeatedly need it for every
+ * partition. Resolving the full topic config each time would block an event loop for seconds. Thread-safe because it
+ * publishes one immutable value.
+ */
+public final class MinInsyncReplicas implements ToIntFunction<TopicRegistration> {
+    private static final String KEY = "min.insync.replicas";
+
+    private final BrokerConfig startup;
+    private final ClusterView cluster;
+    private volatile @Nullable Default known;
+
+    /** The default for topics without an override, and the dynamic configs that it was resolved from. */
+    private record Default(DynamicConfigs under, int replicas) {}
+
+    public MinInsyncReplicas(BrokerConfig startup, ClusterView cluster) {
+        this.startup = startup;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public int applyAsInt(TopicRegistration topic) {
+        String own = topic.overrides().get(KEY);
+        return own == null ? ofNode() : Integer.parseInt(own.trim()); // Validated when it was set.
+    }
+
+    private int ofNode() {
+        ClusterImage image = cluster.image();
+        Default last = known;
+        if (last == null || !last.under().equals(image.dynamicConfigs())) {
+            TopicConfig plain = TopicConfig.of(EffectiveConfigs.ofBroker(startup, image), Map.of());
+            last = new Default(image.dynamicConfigs(), plain.minInsyncReplicas());
+            known = last;
+        }
+        return last.replicas();
+    }
+}

@@ -1,0 +1,38 @@
+package io.millrace.metadata;
+
+/**
+ * The local state of a topic mirrored from another cluster. Immutable.
+ *
+ * @param link the name of its mirror link
+ * @param follows whether it still replicates from the source and is therefore read-only; false once it has been
+ *     promoted
+ */
+public record MirrorTopic(String link, boolean follows) {
+    /** Promotion raises the leader epoch by this much, so that the epoch of a record shows which cluster wrote it. */
+    public static final int EPOCH_GAP = 10_000;
+
+    /** The highest leader epoch that mirrored records can have in a promoted partition; negative if it was never promoted. */
+    public static int lastMirroredEpoch(int leaderEpoch) {
+        return leaderEpoch - EPOCH_GAP;
+    }
+
+    /** Decides by the leader epoch, because the link may have been deleted since. */
+    public static boolean wasPromoted(TopicRegistration topic) {
+        return topic.partition(0)
+                .filter(first -> first.leaderEpoch() >= EPOCH_GAP)
+                .isPresent();
+    }
+
+    /**
+     * Returns the initial leader epoch for a new partition of a topic. After a failover, both clusters can add a
+     * partition with the same index. Their epochs must differ as those of the older partitions do, or the two logs
+     * would be mistaken for the same one.
+     */
+    public static int firstEpochOfNewPartition(TopicRegistration topic) {
+        int highest = topic.partitions().stream()
+                .mapToInt(PartitionRegistration::leaderEpoch)
+                .max()
+                .orElse(0);
+        return highest / EPOCH_GAP * EPOCH_GAP;
+    }
+}

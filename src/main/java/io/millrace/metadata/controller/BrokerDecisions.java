@@ -1,0 +1,220 @@
+package io.millrace.metadata.controller;
+
+import static io.millrace.metadata.BrokerRegistration.RESTORED;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.BrokerRegistration.State;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.BrokerUnregistered;
+import io.millrace.metadata.MetadataChange.ClusterNamed;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.text.Amounts;
+import io.millrace.common.config.BrokerConfig;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** The broker lifecycle: registration, readiness, controlled shutdown and unregistration. Immutable. */
+public final class BrokerDecisions {
+    private final BrokerConfig startup;
+
+    public BrokerDecisions(BrokerConfig startup) {
+        this.startup = startup;
+    }
+
+    /**
+     * Registers a starting broker, not ready yet, with a new broker epoch. The partitions that it led become
+     * leaderless, and it leaves the ISR wherever it may have lost records.
+     *
+     * <p>A broker that starts without its disks is rejected if they may hold the only copy of a partition. After a
+     * cluster restore they do not; see {@link #lostBy}.
+     */
+    public Decision<Outcome<BrokerRegistration>> register(ClusterState state, RegisterBroker start) {
+        String cluster = state.image().clusterId();
+        if (!cluster.isEmpty() && !start.clusterId().isEmpty() && !cluster.equals(start.clusterId())) {
+            return refuse(
+                    Reason.INCONSISTENT_CLUSTER_ID,
+                    ("The log directories of broker %d belong to cluster %s, but this is cluster %s. Set log.dirs"
+                                    + " to different directories, or set 'cluster' to the addresses of the cluster that they belong"
+                                    + " to.")
+                            .formatted(start.nodeId(), start.clusterId(), cluster));
+        }
+        Optional<BrokerRegistration> before =
+                Optional.ofNullable(state.image().brokers().get(start.nodeId()));
+        if (before.isPresent() && before.get().incarnation().equals(start.incarnation())) {
+            return new Decision<>(List.of(), Outcome.done(before.get()));
+        }
+        int onlyHere = lostBy(state, start).size();
+        if (onlyHere > 0 && !before.map(BrokerRegistration::incarnation).equals(Optional.of(RESTORED))) {
+            return refuse(
+                    Reason.INVALID_REQUEST,
+                    ("Broker %d is starting with new log directories, but its previous directories hold the only"
+                                    + " up-to-date replicas of %s. Start it with the previous directories. If they are"
+                                    + " lost, you must first accept the loss of that data: the console page of broker %d lists"
+                                    + " these partitions under 'Replace a lost disk', where you can reset each one."
+                                    + " Alternatively, run 'millrace partition reassign' to move them to a running broker, then"
+                                    + " 'millrace partition elect --unclean'. Data in remote storage is kept.")
+                            .formatted(start.nodeId(), Amounts.count(onlyHere, "partition"), start.nodeId()));
+        }
+        BrokerRegistration registered = new BrokerRegistration(
+                start.nodeId(),
+                start.incarnation(),
+                before.map(BrokerRegistration::brokerEpoch).orElse(0L) + 1,
+                start.endpoints(),
+                start.rack(),
+                State.STARTING,
+                before.map(BrokerRegistration::draining).orElse(false));
+        List<MetadataChange> changes = new ArrayList<>();
+        if (cluster.isEmpty() && !start.clusterId().isEmpty()) {
+            changes.add(new ClusterNamed(start.clusterId()));
+        }
+        changes.add(new BrokerRegistered(registered));
+        changes.addAll(partitionsOf(state.image(), start.nodeId(), start.previousStop()));
+        return new Decision<>(changes, Outcome.done(registered));
+    }
+
+    /**
+     * Marks a starting broker as ready for the controller to unfence: it has applied the metadata and opened its
+     * partitions.
+     */
+    public static Decision<Boolean> ready(ClusterState state, int nodeId, UUID incarnation) {
+        return change(state, nodeId, incarnation, State.STARTING, State.FENCED);
+    }
+
+    /**
+     * Performs a controlled shutdown by moving leadership off the broker. Partitions with no other eligible leader
+     * become leaderless now, so that other brokers do not direct clients to this one once it has stopped.
+     */
+    public static Decision<Boolean> stop(ClusterState state, int nodeId, UUID incarnation) {
+        Decision<Boolean> stopping = change(state, nodeId, incarnation, State.ACTIVE, State.STOPPING);
+        if (stopping.changes().isEmpty()) {
+            return stopping;
+        }
+        List<MetadataChange> changes = new ArrayList<>(stopping.changes());
+        Map<Integer, BrokerRegistration> brokers = new HashMap<>(state.image().brokers());
+        changes.forEach(change -> brokers.put(nodeId, ((BrokerRegistered) change).broker()));
+        changes.addAll(settled(state.image(), nodeId, new Elections(brokers)));
+        return new Decision<>(changes, true);
+    }
+
+    /** Unregisters a broker. Rejected while the broker is running or has replicas. */
+    public static Decision<Outcome<BrokerRegistration>> unregister(ClusterState state, int nodeId) {
+        BrokerRegistration broker = state.image().brokers().get(nodeId);
+        if (broker == null) {
+            return unknown(nodeId);
+        }
+        if (broker.state() != State.FENCED) {
+            return refuse(Reason.INVALID_REQUEST, "Broker " + nodeId + " is still running. Stop it first.");
+        }
+        long replicas = replicasOn(state.image(), nodeId);
+        if (replicas > 0) {
+            return refuse(
+                    Reason.INVALID_REQUEST,
+                    "Broker %d still hosts replicas of %s. Reassign them first with 'millrace broker drain %d'."
+                            .formatted(nodeId, Amounts.count(replicas, "partition"), nodeId));
+        }
+        return new Decision<>(List.of(new BrokerUnregistered(nodeId)), Outcome.done(broker));
+    }
+
+    /** Returns the number of partitions with a replica on the broker. */
+    public static long replicasOn(ClusterImage image, int nodeId) {
+        return image.topicsById().values().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.replicas().contains(nodeId))
+                .count();
+    }
+
+    /** Returns the partitions whose only up-to-date replica was on the disks that the broker is starting without. */
+    public static List<String> lostBy(ClusterState state, RegisterBroker start) {
+        return start.previousStop() != PreviousStop.NONE
+                ? List.of()
+                : state.image().topicsByName().values().stream()
+                        .flatMap(topic -> topic.partitions().stream()
+                                .filter(partition -> partition.isr().equals(List.of(start.nodeId())))
+                                .map(partition -> topic.name() + "-" + partition.partition()))
+                        .sorted()
+                        .toList();
+    }
+
+    private List<MetadataChange> partitionsOf(ClusterImage image, int nodeId, PreviousStop previousStop) {
+        BrokerConfig config = EffectiveConfigs.ofBroker(startup, image);
+        List<MetadataChange> changes = new ArrayList<>();
+        for (TopicRegistration topic : image.topicsById().values()) {
+            if (topic.partitions().stream()
+                    .noneMatch(partition -> partition.replicas().contains(nodeId))) {
+                continue;
+            }
+            boolean mayHaveLost = previousStop == PreviousStop.NONE
+                    || (previousStop == PreviousStop.CRASHED
+                            && !EffectiveConfigs.ofTopic(config, topic).flushBeforeAck());
+            for (PartitionRegistration partition : topic.partitions()) {
+                if (partition.replicas().contains(nodeId)) {
+                    restarted(partition, nodeId, mayHaveLost)
+                            .ifPresent(changed -> changes.add(new PartitionChanged(topic.id(), changed)));
+                }
+            }
+        }
+        return changes;
+    }
+
+    /**
+     * A restarted broker never resumes the leader epoch of its previous process. ISRs in which it may stay are left to
+     * the controller, which knows who else is alive: after a full shutdown, the other brokers are still registered as
+     * active.
+     */
+    private static Optional<PartitionRegistration> restarted(
+            PartitionRegistration partition, int nodeId, boolean mayHaveLost) {
+        List<Integer> others =
+                partition.isr().stream().filter(node -> node != nodeId).toList();
+        boolean leaves = mayHaveLost
+                && !others.isEmpty()
+                && others.size() < partition.isr().size();
+        List<Integer> isr = leaves ? others : partition.isr();
+        if (partition.leader() == nodeId) {
+            return Optional.of(partition.ledBy(PartitionRegistration.NO_LEADER, isr));
+        }
+        return leaves ? Optional.of(partition.withIsr(isr)) : Optional.empty();
+    }
+
+    private static List<MetadataChange> settled(ClusterImage image, int nodeId, Elections elections) {
+        List<MetadataChange> changes = new ArrayList<>();
+        for (TopicRegistration topic : image.topicsById().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                if (partition.isr().contains(nodeId)) {
+                    elections
+                            .settle(partition)
+                            .ifPresent(changed -> changes.add(new PartitionChanged(topic.id(), changed)));
+                }
+            }
+        }
+        return changes;
+    }
+
+    private static Decision<Boolean> change(ClusterState state, int nodeId, UUID incarnation, State from, State to) {
+        BrokerRegistration broker = state.image().brokers().get(nodeId);
+        if (broker == null || !broker.incarnation().equals(incarnation) || broker.state() != from) {
+            return new Decision<>(List.of(), false);
+        }
+        return new Decision<>(List.of(new BrokerRegistered(broker.in(to))), true);
+    }
+
+    private static <T> Decision<Outcome<T>> unknown(int nodeId) {
+        return refuse(Reason.BROKER_ID_NOT_REGISTERED, "Broker " + nodeId + " is not registered in this cluster.");
+    }
+
+    private static <T> Decision<Outcome<T>> refuse(Reason reason, String message) {
+        return new Decision<>(List.of(), Outcome.refused(reason, message));
+    }
+}

@@ -1,0 +1,233 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.MetadataChange.PartitionsAdded;
+import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MetadataChange.TopicDeleted;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.placement.PartitionAdmission;
+import io.millrace.metadata.controller.placement.PartitionFootprint;
+import io.millrace.metadata.controller.placement.ReplicaLoad;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.BrokerConfig;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * Evaluates commands that change the cluster metadata. Pure: a state and a command go in, changes and a reply come out.
+ * Rejecting one item of a request does not affect the others. Owned by the controller's worker, because of its random
+ * source for topic IDs.
+ */
+public final class Controller {
+    /** A command with more partitions would block all other commands for too long. */
+    public static final int MAX_PARTITIONS_PER_COMMAND = 10_000;
+
+    /** The number of producer IDs allocated per block. */
+    public static final int PRODUCER_ID_BLOCK = 1_000;
+
+    private final BrokerConfig startup;
+    private final HeapAccount partitionHeap;
+    private final ReplicaLoad replicaLoad = new ReplicaLoad();
+    private final TopicDecisions topics;
+    private final ConfigDecisions configs;
+
+    /**
+     * Creates a controller.
+     *
+     * @param startup this broker's static config
+     * @param random the source of topic IDs
+     */
+    public Controller(BrokerConfig startup, RandomGenerator random, HeapBudget heap) {
+        this.partitionHeap = heap.account(HeapUse.PARTITIONS);
+        this.startup = startup;
+        this.topics = new TopicDecisions(startup, random);
+        this.configs = new ConfigDecisions(startup);
+    }
+
+    /** Creates a controller with the default heap limits. */
+    public Controller(BrokerConfig startup, RandomGenerator random) {
+        this(startup, random, HeapBudget.ofThisJvm());
+    }
+
+    /** Creates topics. The reply has one outcome per command, in order. */
+    public Decision<List<Outcome<TopicRegistration>>> createTopics(
+            ClusterState state, List<CreateTopic> commands, boolean validateOnly) {
+        long partitions = commands.stream()
+                .mapToLong(command -> Math.max(command.assignments().size(), Math.max(command.partitions(), 1)))
+                .sum();
+        if (partitions > MAX_PARTITIONS_PER_COMMAND) {
+            return refuseAll(commands, partitions);
+        }
+        Decision<List<Outcome<TopicCreated>>> decision = inTurn(state, commands, admitted(state, topics::create));
+        List<Outcome<TopicRegistration>> reply = decision.reply().stream()
+                .map(outcome -> outcome.map(TopicCreated::topic))
+                .toList();
+        return new Decision<>(validateOnly ? List.of() : decision.changes(), reply);
+    }
+
+    /**
+     * Deletes topics. The reply has each topic's last registration, in order. A topic named more than once is not
+     * deleted, because such a request is a mistake and its intent is unclear.
+     */
+    public Decision<List<Outcome<TopicRegistration>>> deleteTopics(ClusterState state, List<TopicSelector> selectors) {
+        List<MetadataChange> changes = new ArrayList<>();
+        List<Outcome<TopicRegistration>> reply = new ArrayList<>();
+        Set<TopicId> seen = new HashSet<>();
+        Set<TopicId> repeated = selectors.stream()
+                .flatMap(selector -> selector.find(state.image()).stream())
+                .map(TopicRegistration::id)
+                .filter(id -> !seen.add(id))
+                .collect(Collectors.toSet());
+        for (TopicSelector selector : selectors) {
+            Outcome<TopicRegistration> outcome = delete(state.image(), selector, repeated);
+            reply.add(outcome);
+            if (outcome instanceof Outcome.Done<TopicRegistration> done) {
+                changes.addAll(SoftDeleteDecisions.shelve(state, done.value()));
+                changes.add(new TopicDeleted(done.value().id(), done.value().nodes()));
+            }
+        }
+        return new Decision<>(changes, reply);
+    }
+
+    /** Adds partitions to topics. The reply has one outcome per command, in order. */
+    public Decision<List<Outcome<PartitionsAdded>>> addPartitions(
+            ClusterState state, List<AddPartitions> commands, boolean validateOnly) {
+        long partitions =
+                commands.stream().mapToLong(command -> added(state, command)).sum();
+        if (partitions > MAX_PARTITIONS_PER_COMMAND) {
+            return refuseAll(commands, partitions);
+        }
+        Decision<List<Outcome<PartitionsAdded>>> decision =
+                inTurn(state, commands, admitted(state, topics::addPartitions));
+        return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
+    }
+
+    /** Alters configs. The reply has one outcome per command, in order. */
+    public Decision<List<Outcome<MetadataChange>>> alterConfigs(
+            ClusterState state, List<AlterConfig> commands, boolean validateOnly) {
+        Decision<List<Outcome<MetadataChange>>> decision = inTurn(state, commands, configs::alter);
+        return validateOnly ? new Decision<>(List.of(), decision.reply()) : decision;
+    }
+
+    /** Reassigns partitions. The reply has one outcome per command, in order. */
+    public Decision<List<Outcome<PartitionChanged>>> reassign(ClusterState state, List<AlterReassignment> commands) {
+        return inTurn(state, commands, admitted(state, ReassignmentDecisions::alter));
+    }
+
+    /** Restores a deleted topic from tiered storage. */
+    public Decision<Outcome<TopicRegistration>> restoreTopic(ClusterState state, RestoreTopic command) {
+        Decision<Outcome<TopicRegistration>> decision = SoftDeleteDecisions.restore(state, command);
+        Outcome<TopicRegistration> outcome =
+                admission(state).admit(state.image(), decision.reply(), topic -> decision.changes());
+        return outcome instanceof Outcome.Done<TopicRegistration> ? decision : new Decision<>(List.of(), outcome);
+    }
+
+    /** Elects partition leaders. The reply has one outcome per command, in order. */
+    public Decision<List<Outcome<PartitionChanged>>> electLeaders(ClusterState state, List<ElectLeader> commands) {
+        return inTurn(state, commands, ReassignmentDecisions::elect);
+    }
+
+    /** Allocates the next block of producer IDs. The reply is its first ID. */
+    public Decision<Long> claimProducerIds(ClusterState state) {
+        long first = state.nextProducerId();
+        return new Decision<>(List.of(new ProducerIdsClaimed(first + PRODUCER_ID_BLOCK)), first);
+    }
+
+    private Outcome<TopicRegistration> delete(ClusterImage image, TopicSelector selector, Set<TopicId> repeated) {
+        if (!startup.deleteTopicEnable()) {
+            return Outcome.refused(
+                    Reason.TOPIC_DELETION_DISABLED, "Topic deletion is disabled: delete.topic.enable is false.");
+        }
+        return selector.find(image).map(topic -> delete(topic, repeated)).orElseGet(() -> unknown(selector));
+    }
+
+    private Outcome<TopicRegistration> delete(TopicRegistration topic, Set<TopicId> repeated) {
+        if (repeated.contains(topic.id())) {
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST,
+                    "Topic '" + topic.name() + "' appears more than once in the request and was not deleted.");
+        }
+        return topic.name().equals(InternalTopics.AUDIT) && startup.audit().toTopic()
+                ? Outcome.refused(
+                        Reason.TOPIC_NOT_ALLOWED,
+                        topic.name() + " is the audit log and cannot be deleted. Its events expire after retention.ms.")
+                : Outcome.done(topic);
+    }
+
+    private static Outcome<TopicRegistration> unknown(TopicSelector selector) {
+        if (selector instanceof TopicSelector.ById byId) {
+            return Outcome.refused(Reason.UNKNOWN_TOPIC_ID, "Topic ID " + byId.id() + " does not exist.");
+        }
+        return Outcome.refused(
+                Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                "Topic '" + ((TopicSelector.ByName) selector).name() + "' does not exist.");
+    }
+
+    private static long added(ClusterState state, AddPartitions command) {
+        return state.image()
+                .topic(command.topic())
+                .map(topic ->
+                        Math.max(0L, (long) command.count() - topic.partitions().size()))
+                .orElse(0L);
+    }
+
+    private PartitionAdmission admission(ClusterState state) {
+        return new PartitionAdmission(partitionHeap, startup.nodeId(), state.image(), replicaLoad);
+    }
+
+    /**
+     * Wraps a decision so that it also rejects the commands of a request whose new replicas would exceed the brokers'
+     * heap limits.
+     */
+    private <C, T extends MetadataChange> BiFunction<ClusterImage, C, Outcome<T>> admitted(
+            ClusterState state, BiFunction<ClusterImage, C, Outcome<T>> decide) {
+        PartitionAdmission admission = admission(state);
+        return (image, command) -> admission.admit(image, decide.apply(image, command), change -> List.of(change));
+    }
+
+    /** Evaluates each command against the image left by the previous ones. */
+    private static <C, T extends MetadataChange> Decision<List<Outcome<T>>> inTurn(
+            ClusterState state, List<C> commands, BiFunction<ClusterImage, C, Outcome<T>> decide) {
+        ClusterState current = state;
+        List<MetadataChange> changes = new ArrayList<>();
+        List<Outcome<T>> reply = new ArrayList<>(commands.size());
+        for (C command : commands) {
+            Outcome<T> outcome = decide.apply(current.image(), command);
+            reply.add(outcome);
+            if (outcome instanceof Outcome.Done<T> done) {
+                changes.add(done.value());
+                current = current.apply(List.of(done.value()));
+            }
+        }
+        return new Decision<>(changes, reply);
+    }
+
+    private <T> Decision<List<Outcome<T>>> refuseAll(List<?> commands, long partitions) {
+        Outcome<T> refused = Outcome.refused(
+                Reason.POLICY_VIOLATION,
+                ("Too many partitions in one request: %d, but the maximum is %d. A broker can host at most %d"
+                                + " replicas in total (%s).")
+                        .formatted(
+                                partitions,
+                                MAX_PARTITIONS_PER_COMMAND,
+                                PartitionFootprint.replicasIn(partitionHeap.limitBytes()),
+                                HeapUse.PARTITIONS.setting()));
+        return new Decision<>(
+                List.of(), commands.stream().map(command -> refused).toList());
+    }
+}

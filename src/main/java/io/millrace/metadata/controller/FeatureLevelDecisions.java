@@ -1,0 +1,97 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.LevelRaised;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Enforces the feature level, so that a cluster commits only changes that all of its brokers support. A broker that
+ * received an unreadable change would stall, and the cluster's metadata with it. Pure.
+ */
+public final class FeatureLevelDecisions {
+    private FeatureLevelDecisions() {}
+
+    /**
+     * Raises the feature level to the highest that all brokers support. All brokers must be up, since the level of one
+     * that is down is unknown. Brokers may be down afterwards, because only versions that support the level can rejoin.
+     *
+     * @param followed the highest level that each member supports, by node ID
+     */
+    public static List<MetadataChange> raise(ClusterState state, Map<Integer, Integer> followed) {
+        int all = followed.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+        boolean complete = followed.keySet().containsAll(state.image().brokers().keySet());
+        return complete && all >= ChangeKind.LEVEL.number() && all > state.level()
+                ? List.of(new LevelRaised(all))
+                : List.of();
+    }
+
+    /** Returns a no-op change. Committing it proves that the state it was computed from was the latest. */
+    public static MetadataChange confirm(ClusterState state) {
+        return new LevelRaised(state.level());
+    }
+
+    /**
+     * Admits changes that all brokers support, prepending a level increase if one is needed. Rejects other changes,
+     * naming the brokers that lack support.
+     */
+    public static Outcome<List<MetadataChange>> admit(
+            ClusterState state, List<MetadataChange> changes, Map<Integer, Integer> followed) {
+        Optional<ChangeKind> unknown = firstUnknown(state, changes);
+        if (unknown.isEmpty()) {
+            return Outcome.done(changes);
+        }
+        List<MetadataChange> behindLevel = new ArrayList<>(raise(state, followed));
+        if (!behindLevel.isEmpty()
+                && firstUnknown(state.apply(behindLevel), changes).isEmpty()) {
+            behindLevel.addAll(changes);
+            return Outcome.done(behindLevel);
+        }
+        return Outcome.refused(Reason.UNSUPPORTED_VERSION, sentence(state, unknown.get(), followed));
+    }
+
+    /** A level increase needs no check itself, because it is made only if all brokers support it. */
+    private static Optional<ChangeKind> firstUnknown(ClusterState state, List<MetadataChange> changes) {
+        return changes.stream()
+                .filter(change -> !(change instanceof LevelRaised))
+                .map(MetadataChange::kind)
+                .distinct()
+                .filter(kind -> !state.isFollowed(kind))
+                .findFirst();
+    }
+
+    private static String sentence(ClusterState state, ChangeKind kind, Map<Integer, Integer> followed) {
+        List<Integer> older = followed.entrySet().stream()
+                .filter(member -> member.getValue() < kind.number())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        List<Integer> away = state.image().brokers().keySet().stream()
+                .filter(node -> !followed.containsKey(node))
+                .sorted()
+                .toList();
+        List<String> sentence = new ArrayList<>();
+        sentence.add(kind.subject() + " cannot be changed until all brokers support this feature.");
+        if (!older.isEmpty()) {
+            sentence.add(nodes(older) + " running an older version. Upgrade " + (older.size() == 1 ? "it." : "them."));
+        }
+        if (!away.isEmpty()) {
+            sentence.add(nodes(away)
+                    + " unreachable, so the version is unknown. Start each unreachable broker, or remove it from"
+                    + " the cluster with 'millrace broker remove'.");
+        }
+        return String.join(" ", sentence);
+    }
+
+    private static String nodes(List<Integer> ids) {
+        String named = ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return ids.size() == 1 ? "Broker " + named + " is" : "Brokers " + named + " are";
+    }
+}

@@ -1,0 +1,120 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.TopicId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** Evaluates the ISR changes that partition leaders propose (KIP-497). Stateless. */
+public final class IsrDecisions {
+    private IsrDecisions() {}
+
+    /** Accepts a proposal if its leader epoch and partition epoch are current and all proposed members are eligible. */
+    public static Decision<IsrOutcome> change(ClusterState state, IsrProposal proposal) {
+        Optional<PartitionRegistration> found =
+                state.image().topic(proposal.topicId()).flatMap(topic -> topic.partition(proposal.partition()));
+        if (found.isEmpty()) {
+            return refuse(Reason.UNKNOWN_TOPIC_OR_PARTITION, "the partition was deleted");
+        }
+        PartitionRegistration current = found.get();
+        List<Integer> isr = proposal.isr().stream().map(IsrMember::nodeId).toList();
+        if (isRepetition(proposal, current, isr)) {
+            return unchanged(new IsrOutcome.Accepted(current));
+        }
+        if (current.leader() != proposal.leader()
+                || current.leaderEpoch() != proposal.leaderEpoch()
+                || current.partitionEpoch() != proposal.partitionEpoch()) {
+            return unchanged(new IsrOutcome.Stale(current));
+        }
+        if (!isr.contains(proposal.leader()) || new HashSet<>(isr).size() != isr.size()) {
+            return refuse(Reason.INVALID_REQUEST, "the ISR must include the leader and must not contain duplicates");
+        }
+        for (IsrMember member : proposal.isr()) {
+            Optional<String> complaint = complaint(state.image().brokers(), current, member);
+            if (complaint.isPresent()) {
+                return refuse(Reason.INELIGIBLE_REPLICA, complaint.get());
+            }
+        }
+        PartitionRegistration changed = current.withIsr(isr);
+        return new Decision<>(
+                List.of(new PartitionChanged(proposal.topicId(), changed)), new IsrOutcome.Accepted(changed));
+    }
+
+    /**
+     * Removes a broker from the ISR of each partition in which it lost records, provided that other members remain.
+     * Partitions that it leads get a new leader immediately, since clients treat a leaderless partition as an error. If
+     * another broker leads, the leader epoch is still incremented so that the leader forgets the replica's earlier
+     * progress, and the replica can rejoin only based on what it has now.
+     *
+     * @param lost tests whether the broker lost records of a topic's partition
+     */
+    public static Decision<Boolean> withdraw(
+            ClusterState state, int nodeId, BiPredicate<TopicRegistration, Integer> lost) {
+        Elections elections = new Elections(state.image().brokers());
+        List<MetadataChange> changes = new ArrayList<>();
+        for (TopicRegistration topic : state.image().topicsById().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                List<Integer> others =
+                        partition.isr().stream().filter(node -> node != nodeId).toList();
+                boolean inSync = others.size() < partition.isr().size();
+                if (inSync && !others.isEmpty() && lost.test(topic, partition.partition())) {
+                    int leader = partition.leader() == nodeId ? elections.next(partition, others) : partition.leader();
+                    changes.add(new PartitionChanged(topic.id(), partition.ledBy(leader, others)));
+                }
+            }
+        }
+        return new Decision<>(changes, !changes.isEmpty());
+    }
+
+    /** Like {@link #withdraw(ClusterState, int, BiPredicate)}, for one partition. */
+    public static Decision<Boolean> withdraw(ClusterState state, int nodeId, TopicId topicId, int partition) {
+        return withdraw(state, nodeId, (topic, number) -> topic.id().equals(topicId) && number == partition);
+    }
+
+    /** Returns whether this is a retry of a proposal that has already been committed. */
+    private static boolean isRepetition(IsrProposal proposal, PartitionRegistration current, List<Integer> isr) {
+        return current.leader() == proposal.leader()
+                && current.leaderEpoch() == proposal.leaderEpoch()
+                && current.partitionEpoch() == proposal.partitionEpoch() + 1
+                && current.isr().equals(isr);
+    }
+
+    private static Optional<String> complaint(
+            Map<Integer, BrokerRegistration> brokers, PartitionRegistration partition, IsrMember member) {
+        int node = member.nodeId();
+        BrokerRegistration broker = brokers.get(node);
+        if (!partition.replicas().contains(node)) {
+            return Optional.of("broker " + node + " is not a replica of the partition");
+        }
+        if (broker == null) {
+            return Optional.of("broker " + node + " is not registered");
+        }
+        if (node != partition.leader() && !broker.active()) {
+            return Optional.of("broker " + node + " is " + broker.state());
+        }
+        if (member.brokerEpoch() != IsrMember.ANY_EPOCH && member.brokerEpoch() != broker.brokerEpoch()) {
+            return Optional.of("broker " + node + " has restarted: its broker epoch is " + broker.brokerEpoch()
+                    + ", but the leader expected " + member.brokerEpoch());
+        }
+        return Optional.empty();
+    }
+
+    private static Decision<IsrOutcome> unchanged(IsrOutcome outcome) {
+        return new Decision<>(List.of(), outcome);
+    }
+
+    private static Decision<IsrOutcome> refuse(Reason reason, String message) {
+        return unchanged(new IsrOutcome.Refused(new OperationError(reason, message)));
+    }
+}

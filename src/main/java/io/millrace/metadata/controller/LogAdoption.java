@@ -1,0 +1,145 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.DeletedTopicForgotten;
+import io.millrace.metadata.MetadataChange.PartitionsAdded;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MetadataChange.TopicDeleted;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.TopicId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Adopts logs that are found at startup but are unknown to the metadata, because their directories were copied here or
+ * the metadata was lost.
+ */
+public final class LogAdoption {
+    private static final String KAFKA_METADATA_LOG = "__cluster_metadata";
+
+    /** For topics with unknown configs, where the default retention might delete data that was meant to be kept. */
+    private static final Map<String, String> KEEP_ALL = Map.of("retention.ms", "-1", "retention.bytes", "-1");
+
+    /** Committed offsets and transaction state must not expire either, but only the latest record per key matters. */
+    private static final Map<String, String> KEEP_LATEST = Map.of("cleanup.policy", "compact");
+
+    private LogAdoption() {}
+
+    /**
+     * A log found in a log directory. Immutable.
+     *
+     * @param topicId from its partition.metadata file; {@link TopicId#ZERO} if it has none
+     * @param latestLeaderEpoch the latest leader epoch in the log; -1 if there is none
+     * @param highestProducerId the highest ID in its producer state; -1 if there is none
+     */
+    public record FoundLog(
+            TopicId topicId, String topic, int partition, int latestLeaderEpoch, long highestProducerId) {}
+
+    /**
+     * Decides which topics and partitions to adopt. Gaps in a topic's partitions are filled, since the placement of
+     * keys depends on the partition count, and leadership starts in an epoch above any in the log. Logs of deleted
+     * topics are not adopted, and those topics are forgotten once their logs are gone from disk.
+     *
+     * @param nodeId this broker, which leads the adopted partitions
+     * @param freshIds supplies IDs for topics that predate topic IDs
+     */
+    public static Decision<List<String>> decide(
+            ClusterState state, List<FoundLog> found, int nodeId, Supplier<TopicId> freshIds) {
+        List<MetadataChange> changes = new ArrayList<>();
+        List<String> adopted = new ArrayList<>();
+        Set<TopicId> stillThere = new HashSet<>();
+        Map<String, List<FoundLog>> byTopic = new TreeMap<>();
+        for (FoundLog log : found) {
+            stillThere.add(log.topicId());
+            if (isOfATopic(state, log.topicId(), log.topic())) {
+                byTopic.computeIfAbsent(log.topic(), name -> new ArrayList<>()).add(log);
+            }
+        }
+        byTopic.forEach((name, logs) -> adopt(state.image(), name, logs, nodeId, freshIds)
+                .forEach(change -> {
+                    changes.add(change);
+                    adopted.add(name);
+                }));
+        state.deletedTopics().keySet().stream()
+                .filter(id -> !stillThere.contains(id))
+                .forEach(id -> changes.add(new DeletedTopicForgotten(id)));
+        return new Decision<>(changes, adopted);
+    }
+
+    /**
+     * Handles stray logs that Kafka left on disk because their topics were still being deleted when it stopped. They
+     * are recorded as deleted, so that no later startup adopts them.
+     *
+     * @param state the state including all metadata imported from Kafka
+     */
+    public static Decision<List<String>> leaveStrays(ClusterState state, List<FoundLog> found, int nodeId) {
+        Map<TopicId, String> strays = new HashMap<>();
+        for (FoundLog log : found) {
+            if (isOfATopic(state, log.topicId(), log.topic())
+                    && !log.topicId().equals(TopicId.ZERO)
+                    && state.image().topic(log.topicId()).isEmpty()) {
+                strays.put(log.topicId(), log.topic());
+            }
+        }
+        return new Decision<>(
+                strays.keySet().stream()
+                        .<MetadataChange>map(id -> new TopicDeleted(id, List.of(nodeId)))
+                        .toList(),
+                strays.values().stream().sorted().toList());
+    }
+
+    /** Returns the safe configs for a topic whose real configs are unknown. */
+    private static Map<String, String> untilKnown(String topic) {
+        return InternalTopics.contains(topic) && !InternalTopics.keepsAll(topic) ? KEEP_LATEST : KEEP_ALL;
+    }
+
+    /**
+     * Returns whether the topic was adopted without its configs, by this or an older version, and has not been
+     * configured since.
+     */
+    public static boolean lacksSettings(TopicRegistration topic) {
+        return topic.overrides().isEmpty()
+                || topic.overrides().equals(untilKnown(topic.name()))
+                || (InternalTopics.contains(topic.name()) && topic.overrides().equals(KEEP_LATEST));
+    }
+
+    private static boolean isOfATopic(ClusterState state, TopicId id, String topic) {
+        return !state.deletedTopics().containsKey(id) && !topic.equals(KAFKA_METADATA_LOG);
+    }
+
+    private static List<MetadataChange> adopt(
+            ClusterImage image, String name, List<FoundLog> logs, int nodeId, Supplier<TopicId> freshIds) {
+        int count = logs.stream().mapToInt(FoundLog::partition).max().orElse(-1) + 1;
+        TopicId id = logs.get(0).topicId();
+        TopicRegistration known = image.topicsByName().get(name);
+        if (known == null) {
+            TopicId adoptedId = id.equals(TopicId.ZERO) ? freshIds.get() : id;
+            return List.of(new TopicCreated(
+                    new TopicRegistration(adoptedId, name, untilKnown(name), partitions(0, count, nodeId, logs))));
+        }
+        int present = known.partitions().size();
+        boolean same = id.equals(known.id()) || id.equals(TopicId.ZERO);
+        return same && count > present
+                ? List.of(new PartitionsAdded(known.id(), partitions(present, count, nodeId, logs)))
+                : List.of();
+    }
+
+    private static List<PartitionRegistration> partitions(int first, int count, int nodeId, List<FoundLog> logs) {
+        int epoch = logs.stream().mapToInt(FoundLog::latestLeaderEpoch).max().orElse(-1) + 1;
+        return IntStream.range(first, count)
+                .mapToObj(partition ->
+                        new PartitionRegistration(partition, nodeId, epoch, 0, List.of(nodeId), List.of(nodeId)))
+                .toList();
+    }
+}

@@ -1,0 +1,185 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.GroupConfigChanged;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.TopicConfig;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * Syncs the configs of mirror topics. A new mirror gets the source's effective configs, at whatever level they were
+ * set. After that only changes at the source are applied, so local overrides are preserved. Immutable.
+ */
+public final class MirrorConfigSync {
+    /** Always synced, because otherwise the mirror would accept or retain different records than the source. */
+    private static final Set<String> ALWAYS = Set.of("max.message.bytes", "cleanup.policy", "message.timestamp.type");
+
+    /** Never synced, because they refer to the source's brokers. */
+    private static final Set<String> NEVER =
+            Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
+
+    private final BrokerConfig startup;
+
+    MirrorConfigSync(BrokerConfig startup) {
+        this.startup = startup;
+    }
+
+    Map<String, String> atFirst(ClusterImage image, SourceTopic topic) {
+        return with(image, Map.of(), topic, topic.settings().keySet());
+    }
+
+    Map<String, String> later(ClusterImage image, TopicRegistration here, SourceTopic topic) {
+        Set<String> follow = new TreeSet<>(ALWAYS);
+        follow.addAll(topic.changed());
+        return with(image, here.overrides(), topic, follow);
+    }
+
+    /** Sets only the values that differ from the defaults here, and only valid ones. */
+    private Map<String, String> with(
+            ClusterImage image, Map<String, String> before, SourceTopic topic, Set<String> names) {
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
+        Map<String, Optional<String>> defaults = effective(broker, Map.of());
+        Map<String, String> after = new HashMap<>(before);
+        Map<String, String> wanted = new TreeMap<>();
+        for (String name : names) {
+            String value = topic.settings().get(name);
+            if (value == null || NEVER.contains(name) || !defaults.containsKey(name)) {
+                continue;
+            }
+            if (Optional.of(value).equals(defaults.get(name))) {
+                after.remove(name);
+            } else if (!value.equals(before.get(name))) {
+                wanted.put(name, value);
+            }
+        }
+        putValid(after, wanted, overrides -> TopicConfig.complaint(broker, overrides));
+        return after;
+    }
+
+    /**
+     * Adds as many values as are valid. Some are valid only together, or only after another one.
+     *
+     * @return the validation error of each value that was left out, by key
+     */
+    private static Map<String, String> putValid(
+            Map<String, String> configs,
+            Map<String, String> wanted,
+            Function<Map<String, String>, Optional<String>> validation) {
+        Map<String, String> all = new HashMap<>(configs);
+        all.putAll(wanted);
+        if (wanted.isEmpty() || validation.apply(all).isEmpty()) {
+            configs.putAll(wanted);
+            return Map.of();
+        }
+        Map<String, String> rejected = new TreeMap<>();
+        for (int pass = 0; pass < 2; pass++) {
+            rejected.clear();
+            new TreeMap<>(wanted).forEach((name, value) -> {
+                Map<String, String> tried = new HashMap<>(configs);
+                tried.put(name, value);
+                validation
+                        .apply(tried)
+                        .ifPresentOrElse(error -> rejected.put(name, error), () -> configs.put(name, value));
+            });
+        }
+        return rejected;
+    }
+
+    private static Map<String, Optional<String>> effective(BrokerConfig broker, Map<String, String> overrides) {
+        Map<String, Optional<String>> values = new HashMap<>();
+        TopicConfig.of(broker, overrides)
+                .describe()
+                .forEach(config -> values.put(config.key().name(), config.value()));
+        return values;
+    }
+
+    /**
+     * The configs of a source topic that cannot be applied here, each as {@code key=value (reason)}.
+     *
+     * @param explicit keys that are set on the topic itself; an unknown key that only has its default is not reported
+     */
+    public List<String> unsupported(ClusterImage image, SourceTopic topic, Set<String> explicit) {
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
+        Map<String, String> overrides = atFirst(image, topic);
+        Map<String, Optional<String>> applied = effective(broker, overrides);
+        List<String> unsupported = new ArrayList<>();
+        new TreeMap<>(topic.settings()).forEach((name, value) -> {
+            if (NEVER.contains(name) || !applied.containsKey(name)) {
+                if (explicit.contains(name) && !value.isEmpty()) {
+                    unsupported.add("%s=%s (%s)"
+                            .formatted(
+                                    name,
+                                    value,
+                                    NEVER.contains(name)
+                                            ? "refers to brokers of the source cluster"
+                                            : "not supported by Millrace"));
+                }
+            } else if (!overrides.containsKey(name) && !Optional.of(value).equals(applied.get(name))) {
+                Map<String, String> tried = new HashMap<>(overrides);
+                tried.put(name, value);
+                TopicConfig.complaint(broker, tried)
+                        .ifPresent(error -> unsupported.add("%s=%s (%s)".formatted(name, value, error)));
+            }
+        });
+        return unsupported;
+    }
+
+    /** The supported configs whose effective value here is not the one at the source, each with both values. */
+    public List<String> differences(ClusterImage image, TopicRegistration here, SourceTopic topic) {
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
+        Map<String, Optional<String>> actual = effective(broker, here.overrides());
+        Map<String, Optional<String>> expected = effective(broker, atFirst(image, topic));
+        return topic.settings().keySet().stream()
+                .filter(name -> !NEVER.contains(name) && !Objects.equals(actual.get(name), expected.get(name)))
+                .sorted()
+                .map(name -> "%s is %s in this cluster and %s in the source cluster"
+                        .formatted(
+                                name,
+                                actual.getOrDefault(name, Optional.empty()).orElse("not set"),
+                                topic.settings().get(name)))
+                .toList();
+    }
+
+    /** The configs of a source group that cannot be applied here, with the validation error of each. */
+    public Map<String, String> unsupportedOfGroup(ClusterImage image, Map<String, String> configs) {
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, image);
+        return putValid(new HashMap<>(), configs, overrides -> GroupOverrides.complaint(broker, overrides));
+    }
+
+    /**
+     * Applies the configs that groups have at the source.
+     *
+     * @param obsolete whether a key of a group is removed here unless the source sets it
+     * @return the number of groups that changed
+     */
+    public Decision<Integer> syncGroups(
+            ClusterState state, Map<String, Map<String, String>> source, BiPredicate<String, String> obsolete) {
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, state.image());
+        List<MetadataChange> changes = new ArrayList<>();
+        source.forEach((group, configs) -> {
+            Map<String, String> before = state.image().dynamicConfigs().groups().getOrDefault(group, Map.of());
+            Map<String, String> after = new HashMap<>(before);
+            after.keySet().removeIf(name -> obsolete.test(group, name));
+            putValid(after, configs, overrides -> GroupOverrides.complaint(broker, overrides));
+            if (!after.equals(before) && GroupOverrides.complaint(broker, after).isEmpty()) {
+                changes.add(new GroupConfigChanged(group, after));
+            }
+        });
+        return new Decision<>(changes, changes.size());
+    }
+}

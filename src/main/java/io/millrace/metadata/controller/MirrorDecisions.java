@@ -1,0 +1,411 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.MirrorLinked;
+import io.millrace.metadata.MetadataChange.MirrorTopicChanged;
+import io.millrace.metadata.MetadataChange.MirrorUnlinked;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.MetadataChange.PartitionsAdded;
+import io.millrace.metadata.MetadataChange.TopicConfigChanged;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.MirrorTopic;
+import io.millrace.metadata.TopicNames;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.placement.PartitionAdmission;
+import io.millrace.metadata.controller.placement.ReplicaLoad;
+import io.millrace.metadata.controller.placement.ReplicaPlacement;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.memory.HeapAccount;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.access.AclEntry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+
+/** Evaluates changes to mirror links and mirror topics. Immutable. */
+public final class MirrorDecisions {
+    /**
+     * The leader epoch increase on promotion. If the source stays alive, its later epochs remain lower, so records from
+     * the two clusters cannot be confused.
+     */
+    public static final int TERMS_APART = MirrorTopic.EPOCH_GAP;
+
+    /** Limits the length so that the name fits into messages about the link. */
+    private static final Pattern LINK_NAME = Pattern.compile("[a-zA-Z0-9._-]{1,100}");
+
+    private static final int PRODUCER_ID_SPACES = 1 << 22;
+
+    private final MirrorConfigSync settings;
+    private final HeapAccount partitionHeap;
+    private final int nodeId;
+
+    /** Uses the default heap limits. */
+    public MirrorDecisions(BrokerConfig startup) {
+        this(startup, HeapBudget.ofThisJvm());
+    }
+
+    public MirrorDecisions(BrokerConfig startup, HeapBudget heap) {
+        this.partitionHeap = heap.account(HeapUse.PARTITIONS);
+        this.nodeId = startup.nodeId();
+        this.settings = new MirrorConfigSync(startup);
+    }
+
+    public MirrorConfigSync settings() {
+        return settings;
+    }
+
+    /** Creates a link, or changes its source and filters. */
+    public Decision<Outcome<MirrorLink>> link(ClusterState state, MirrorLink wanted, RandomGenerator random) {
+        MirrorLink before = state.image().mirrors().links().get(wanted.name());
+        return store(
+                state,
+                new MirrorLink(
+                        wanted.name(),
+                        wanted.source(),
+                        wanted.topics(),
+                        wanted.groups(),
+                        before == null ? producerIds(state, random) : before.firstProducerId(),
+                        before == null ? wanted.options() : before.options().mergedWith(wanted.options())));
+    }
+
+    /** Changes an existing link. Its topic filter cannot drop a topic that is being mirrored. */
+    public static Decision<Outcome<MirrorLink>> update(
+            ClusterState state, String name, UnaryOperator<MirrorLink> change) {
+        MirrorLink before = state.image().mirrors().links().get(name);
+        if (before == null) {
+            return refuse(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
+        }
+        MirrorLink after = change.apply(before);
+        Optional<String> dropped = following(state.image(), name).stream()
+                .map(TopicRegistration::name)
+                .filter(topic -> before.topics().takes(topic) && !after.topics().takes(topic))
+                .findFirst();
+        return dropped.isPresent()
+                ? refuse(
+                        Reason.POLICY_VIOLATION,
+                        "The new topic filter excludes %s, which the link '%s' is mirroring. Promote or delete that topic first."
+                                .formatted(dropped.get(), name))
+                : store(state, after);
+    }
+
+    private static Decision<Outcome<MirrorLink>> store(ClusterState state, MirrorLink wanted) {
+        if (!LINK_NAME.matcher(wanted.name()).matches()) {
+            return refuse(
+                    Reason.INVALID_REQUEST,
+                    "Link name '" + wanted.name()
+                            + "' is invalid: it must consist of 1 to 100 letters, digits, '.', '_' and '-'.");
+        }
+        Optional<String> complaint = wanted.topics()
+                .complaint()
+                .or(() -> wanted.groups().complaint())
+                .or(() -> ownAddress(state, wanted));
+        if (complaint.isPresent()) {
+            return refuse(Reason.INVALID_REQUEST, complaint.get());
+        }
+        MirrorLink before = state.image().mirrors().links().get(wanted.name());
+        return new Decision<>(
+                wanted.equals(before) ? List.of() : List.of(new MirrorLinked(wanted)), Outcome.done(wanted));
+    }
+
+    /** Creates the ACLs that are new at the source since the last sync, and deletes the ones that were revoked there. */
+    public static Decision<Boolean> syncAcls(ClusterState state, String name, Set<AclEntry> sourceAcls) {
+        MirrorLink link = state.image().mirrors().links().get(name);
+        if (link == null
+                || !link.options().syncsAcls()
+                || link.options().sourceAcls().equals(sourceAcls)) {
+            return new Decision<>(List.of(), false);
+        }
+        Set<AclEntry> before = link.options().sourceAcls();
+        List<MetadataChange> changes = new ArrayList<>(
+                AclDecisions.remove(state, List.of(acl -> before.contains(acl) && !sourceAcls.contains(acl)))
+                        .changes());
+        List<AclEntry> created =
+                sourceAcls.stream().filter(acl -> !before.contains(acl)).toList();
+        changes.addAll(AclDecisions.add(state.apply(changes), created).changes());
+        changes.add(new MirrorLinked(link.with(link.options().withAcls(sourceAcls))));
+        return new Decision<>(changes, true);
+    }
+
+    /** Detects a link to this cluster itself, whose topics would mirror themselves and never be writable. */
+    private static Optional<String> ownAddress(ClusterState state, MirrorLink wanted) {
+        List<String> source = Arrays.stream(wanted.address().split(",", -1))
+                .map(String::strip)
+                .toList();
+        return state.image().brokers().values().stream()
+                .flatMap(broker -> broker.endpoints().stream())
+                .map(endpoint -> endpoint.host() + ":" + endpoint.port())
+                .filter(source::contains)
+                .findFirst()
+                .map(own -> own
+                        + " is a broker of this cluster, and a cluster cannot mirror itself. Specify the address of the"
+                        + " source cluster.");
+    }
+
+    /** Chooses a producer ID range such that local producers never get an ID that appears in mirrored records. */
+    private static long producerIds(ClusterState state, RandomGenerator random) {
+        long space = state.nextProducerId() / MirrorLink.OWN_PRODUCER_IDS;
+        long chosen = space > 0 ? space : 1 + random.nextInt(PRODUCER_ID_SPACES - 1);
+        return chosen * MirrorLink.OWN_PRODUCER_IDS;
+    }
+
+    /** Deletes a link that no longer mirrors any topic. */
+    public Decision<Outcome<MirrorLink>> unlink(ClusterState state, String name) {
+        MirrorLink link = state.image().mirrors().links().get(name);
+        if (link == null) {
+            return refuse(Reason.INVALID_REQUEST, "Link '" + name + "' does not exist.");
+        }
+        List<String> following = following(state.image(), name).stream()
+                .map(TopicRegistration::name)
+                .sorted()
+                .toList();
+        return following.isEmpty()
+                ? new Decision<>(List.of(new MirrorUnlinked(name)), Outcome.done(link))
+                : refuse(
+                        Reason.POLICY_VIOLATION,
+                        ("Link '%s' still has mirror topics (%d, including %s). Promote them with 'millrace mirror"
+                                        + " promote' or delete them first.")
+                                .formatted(name, following.size(), following.get(0)));
+    }
+
+    /** Returns the topics that currently replicate through the link. */
+    public static List<TopicRegistration> following(ClusterImage image, String link) {
+        return image.mirrors().topics().entrySet().stream()
+                .filter(entry ->
+                        entry.getValue().follows() && entry.getValue().link().equals(link))
+                .flatMap(entry -> image.topic(entry.getKey()).stream())
+                .toList();
+    }
+
+    // ---- topics
+
+    /**
+     * Creates mirror topics, and syncs the partition count and configs of existing ones with the source. The reply has
+     * one outcome per topic, in order.
+     *
+     * @param existing whether an existing local topic with the same topic ID may become a mirror
+     */
+    public Decision<List<Outcome<String>>> mirror(
+            ClusterState state, String link, List<SourceTopic> topics, boolean existing) {
+        ClusterState current = state;
+        List<MetadataChange> changes = new ArrayList<>();
+        List<Outcome<String>> reply = new ArrayList<>();
+        PartitionAdmission admission = new PartitionAdmission(partitionHeap, nodeId, state.image(), new ReplicaLoad());
+        for (SourceTopic topic : topics) {
+            Outcome<List<MetadataChange>> decided =
+                    admission.admit(current.image(), mirror(current.image(), link, topic, existing), made -> made);
+            reply.add(decided.map(made -> topic.name()));
+            if (decided instanceof Outcome.Done<List<MetadataChange>> done
+                    && !done.value().isEmpty()) {
+                changes.addAll(done.value());
+                current = current.apply(done.value());
+            }
+        }
+        return new Decision<>(changes, reply);
+    }
+
+    /** Returns why a topic is intentionally not mirrored: it was promoted, or deleted locally. */
+    public static Optional<String> staysAway(ClusterImage image, String link, SourceTopic topic) {
+        if (image.topic(topic.id()).isPresent()) {
+            return image.mirrors().sourceOf(topic.id()).isPresent()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "it is already a writable topic in this cluster. Use 'millrace mirror reverse' to make it a"
+                                    + " mirror topic.");
+        }
+        return Optional.ofNullable(image.mirrors().topics().get(topic.id()))
+                .filter(known -> known.link().equals(link))
+                .map(known -> "it was deleted in this cluster, and the same link does not recreate it.");
+    }
+
+    private Outcome<List<MetadataChange>> mirror(ClusterImage image, String link, SourceTopic topic, boolean existing) {
+        if (!image.mirrors().links().containsKey(link)) {
+            return Outcome.refused(Reason.INVALID_REQUEST, "Link '" + link + "' no longer exists.");
+        }
+        MirrorTopic known = image.mirrors().topics().get(topic.id());
+        TopicRegistration here = image.topicsByName().get(topic.name());
+        if (here != null && !here.id().equals(topic.id())) {
+            return Outcome.refused(Reason.TOPIC_ALREADY_EXISTS, anotherIsHere(image, link, here));
+        }
+        if (known != null && known.follows() && here != null) {
+            return known.link().equals(link)
+                    ? followChanges(image, here, topic)
+                    : Outcome.refused(
+                            Reason.TOPIC_ALREADY_EXISTS,
+                            topic.name() + " is already mirrored by link '" + known.link() + "'.");
+        }
+        if (here != null) {
+            return existing
+                    ? turn(image, link, here, topic)
+                    : Outcome.done(List.of()); // Promoted, so no longer a mirror.
+        }
+        return known != null && known.link().equals(link) && !existing
+                ? Outcome.done(List.of()) // Deleted locally: not recreated automatically.
+                : create(image, link, topic);
+    }
+
+    private static String anotherIsHere(ClusterImage image, String link, TopicRegistration here) {
+        return image.mirrors()
+                .sourceOf(here.id())
+                .filter(source -> source.name().equals(link))
+                .map(source -> here.name()
+                        + " was deleted and recreated in the source cluster, and the mirror topic holds the records of"
+                        + " the old topic. Delete the mirror topic to mirror the new one, or promote it to keep its"
+                        + " records.")
+                .orElseGet(() -> here.name()
+                        + " already exists in this cluster and is not the same topic as in the source cluster. Delete"
+                        + " one of the two, or exclude the topic from the link.");
+    }
+
+    private Outcome<List<MetadataChange>> create(ClusterImage image, String link, SourceTopic topic) {
+        Optional<String> badName = TopicNames.complaint(topic.name());
+        if (badName.isPresent()) {
+            return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
+        }
+        long nodes = image.brokers().values().stream()
+                .filter(broker -> !broker.draining())
+                .count();
+        int replicas = (int) Math.max(1, Math.min(topic.replicationFactor(), nodes));
+        return new ReplicaPlacement(image)
+                .place(topic.name(), 0, topic.partitions(), replicas)
+                .map(partitions -> List.of(
+                        new TopicCreated(new TopicRegistration(
+                                topic.id(), topic.name(), settings.atFirst(image, topic), partitions)),
+                        new MirrorTopicChanged(topic.id(), new MirrorTopic(link, true))));
+    }
+
+    /** Turns a local topic into a mirror of the source, starting with its next leader epoch. */
+    private Outcome<List<MetadataChange>> turn(
+            ClusterImage image, String link, TopicRegistration here, SourceTopic topic) {
+        if (topic.settings().containsKey(MirrorLink.SETTING)) {
+            return Outcome.refused(
+                    Reason.POLICY_VIOLATION,
+                    ("%s is also a mirror topic in the source cluster, so it would be read-only in both clusters."
+                                    + " Make it writable there first, with 'millrace mirror promote %s' or 'mirror failover'.")
+                            .formatted(here.name(), here.name()));
+        }
+        boolean stored = here.partitions().stream()
+                .flatMap(partition -> image.tier(here.id(), partition.partition()).stream())
+                .anyMatch(mark -> !mark.isEmpty());
+        if (stored) {
+            return Outcome.refused(
+                    Reason.POLICY_VIOLATION,
+                    ("%s has records in this cluster's remote storage, which may differ from those in the source"
+                                    + " cluster. Delete them first by setting remote.storage.enable=false and"
+                                    + " remote.log.delete.on.disable=true.")
+                            .formatted(here.name()));
+        }
+        if (here.partitions().size() > topic.partitions()) {
+            return Outcome.refused(
+                    Reason.INVALID_PARTITIONS,
+                    ("%s has %d partitions in this cluster and %d in the source cluster. The records in the extra"
+                                    + " partitions would be lost.")
+                            .formatted(here.name(), here.partitions().size(), topic.partitions()));
+        }
+        List<MetadataChange> changes = new ArrayList<>();
+        changes.add(new MirrorTopicChanged(here.id(), new MirrorTopic(link, true)));
+        here.partitions()
+                .forEach(partition ->
+                        changes.add(new PartitionChanged(here.id(), partition.behindEpoch(partition.leaderEpoch()))));
+        if (!topic.settings().isEmpty()) {
+            changes.add(new TopicConfigChanged(here.id(), settings.atFirst(image, topic)));
+        }
+        Outcome<List<MetadataChange>> more = morePartitions(image, here, topic.partitions());
+        return more.map(added -> {
+            changes.addAll(added);
+            return changes;
+        });
+    }
+
+    private Outcome<List<MetadataChange>> followChanges(ClusterImage image, TopicRegistration here, SourceTopic topic) {
+        Map<String, String> overrides = settings.later(image, here, topic);
+        return morePartitions(image, here, topic.partitions()).map(added -> {
+            List<MetadataChange> changes = new ArrayList<>(added);
+            if (!overrides.equals(here.overrides())) {
+                changes.add(new TopicConfigChanged(here.id(), overrides));
+            }
+            return changes;
+        });
+    }
+
+    private static Outcome<List<MetadataChange>> morePartitions(ClusterImage image, TopicRegistration here, int count) {
+        int present = here.partitions().size();
+        if (count <= present) {
+            return Outcome.done(List.of());
+        }
+        int replicas = here.partitions().get(0).replicas().size();
+        return new ReplicaPlacement(image)
+                .place(here.name(), present, count - present, replicas)
+                .map(partitions -> List.of(new PartitionsAdded(here.id(), partitions)));
+    }
+
+    // ---- leader epochs
+
+    /**
+     * Raises leader epochs to match the source. Otherwise records with a higher epoch than their partition would be
+     * treated as invalid, and consumers that have seen the higher epoch would wait for it forever. The reply is the
+     * number of epochs raised.
+     */
+    public static Decision<Integer> raiseTerms(ClusterState state, List<SourceLeaderEpoch> seen) {
+        List<MetadataChange> changes = new ArrayList<>();
+        for (SourceLeaderEpoch term : seen) {
+            state.image()
+                    .topic(term.topicId())
+                    .filter(topic ->
+                            state.image().mirrors().sourceOf(topic.id()).isPresent())
+                    .flatMap(topic -> topic.partition(term.partition()))
+                    .filter(partition -> partition.leaderEpoch() < term.leaderEpoch())
+                    .ifPresent(partition -> changes.add(
+                            new PartitionChanged(term.topicId(), partition.behindEpoch(term.leaderEpoch() - 1))));
+        }
+        return new Decision<>(changes, changes.size());
+    }
+
+    /**
+     * Promotes mirror topics in a single commit. They become writable and stop replicating from the source. The reply
+     * has the names of the promoted topics.
+     *
+     * @param topics selects among the link's topics
+     */
+    public static Decision<List<String>> promote(ClusterState state, String link, Predicate<String> topics) {
+        List<MetadataChange> changes = new ArrayList<>();
+        List<String> promoted = new ArrayList<>();
+        List<TopicRegistration> following = following(state.image(), link);
+        for (TopicRegistration topic : following) {
+            if (topics.test(topic.name())) {
+                promoted.add(topic.name());
+                changes.add(new MirrorTopicChanged(topic.id(), new MirrorTopic(link, false)));
+                topic.partitions()
+                        .forEach(partition -> changes.add(new PartitionChanged(
+                                topic.id(), partition.behindEpoch(partition.leaderEpoch() + TERMS_APART - 1))));
+            }
+        }
+        MirrorLink known = state.image().mirrors().links().get(link);
+        if (known != null
+                && known.options().syncsAcls()
+                && !promoted.isEmpty()
+                && promoted.size() == following.size()) {
+            // Decommissioning the source must not revoke ACLs here.
+            changes.add(new MirrorLinked(known.with(known.options().withoutAcls())));
+        }
+        promoted.sort(Comparator.naturalOrder());
+        return new Decision<>(changes, promoted);
+    }
+
+    private static <T> Decision<Outcome<T>> refuse(Reason reason, String message) {
+        return new Decision<>(List.of(), Outcome.refused(reason, message));
+    }
+}

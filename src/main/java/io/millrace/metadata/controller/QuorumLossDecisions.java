@@ -1,0 +1,76 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerUnregistered;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Computes the metadata for recovering a cluster that has permanently lost the disks of most brokers. The survivors
+ * become the whole cluster. Lost brokers stay in the replica assignments, so replacements with the same IDs and empty
+ * log directories replicate everything.
+ */
+public final class QuorumLossDecisions {
+    private QuorumLossDecisions() {}
+
+    /**
+     * The data that the surviving brokers lack.
+     *
+     * @param behind partitions whose surviving replicas were out of sync, so acknowledged records may be missing
+     * @param gone partitions with no surviving replica, which restart empty
+     */
+    public record Losses(List<String> behind, List<String> gone) {
+        public Losses {
+            behind = List.copyOf(behind);
+            gone = List.copyOf(gone);
+        }
+    }
+
+    /**
+     * Removes the lost brokers.
+     *
+     * @param lost some, but not all, of the registered brokers
+     */
+    public static Decision<Losses> goOnWithout(ClusterState state, Set<Integer> lost) {
+        List<Integer> left =
+                new ArrayList<>(new TreeSet<>(state.image().brokers().keySet()));
+        left.removeAll(lost);
+        List<MetadataChange> changes = new ArrayList<>();
+        lost.stream().sorted().forEach(node -> changes.add(new BrokerUnregistered(node)));
+        List<String> behind = new ArrayList<>();
+        List<String> gone = new ArrayList<>();
+        for (TopicRegistration topic : state.image().topicsByName().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                if (partition.replicas().stream().noneMatch(lost::contains)) {
+                    continue;
+                }
+                String name = topic.name() + "-" + partition.partition();
+                List<Integer> copies =
+                        partition.replicas().stream().filter(left::contains).toList();
+                List<Integer> inSync =
+                        copies.stream().filter(partition.isr()::contains).toList();
+                if (copies.isEmpty()) {
+                    gone.add(name);
+                    List<Integer> heir = List.of(left.get(partition.partition() % left.size()));
+                    changes.add(new PartitionChanged(
+                            topic.id(),
+                            partition.on(heir, heir, PartitionRegistration.NO_LEADER, List.of(), List.of())));
+                } else if (inSync.isEmpty()) {
+                    behind.add(name);
+                    changes.add(new PartitionChanged(
+                            topic.id(), partition.ledBy(PartitionRegistration.NO_LEADER, List.of(copies.get(0)))));
+                } else {
+                    changes.add(
+                            new PartitionChanged(topic.id(), partition.ledBy(PartitionRegistration.NO_LEADER, inSync)));
+                }
+            }
+        }
+        return new Decision<>(changes, new Losses(behind, gone));
+    }
+}

@@ -1,0 +1,150 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.MetadataChange.PartitionChanged;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Evaluates partition reassignments (KIP-455) and explicitly requested leader elections. Stateless. */
+final class ReassignmentDecisions {
+    private ReassignmentDecisions() {}
+
+    /** Starts a reassignment, changes the target of one in progress, or cancels it. */
+    static Outcome<PartitionChanged> alter(ClusterImage image, AlterReassignment command) {
+        Optional<TopicRegistration> topic = image.topic(command.topic());
+        Optional<PartitionRegistration> partition = partition(topic, command.partition());
+        if (topic.isEmpty() || partition.isEmpty()) {
+            return unknown(command.topic(), command.partition());
+        }
+        Outcome<PartitionRegistration> changed = command.replicas().isPresent()
+                ? move(image, partition.get(), command.replicas().get(), command.anyCount())
+                : cancel(image, partition.get());
+        return changed.map(registration -> new PartitionChanged(topic.get().id(), registration));
+    }
+
+    /** Runs the type of leader election that the command requests. */
+    static Outcome<PartitionChanged> elect(ClusterImage image, ElectLeader command) {
+        Optional<TopicRegistration> topic = image.topic(command.topic());
+        Optional<PartitionRegistration> found = partition(topic, command.partition());
+        if (topic.isEmpty() || found.isEmpty()) {
+            return unknown(command.topic(), command.partition());
+        }
+        PartitionRegistration partition = found.get();
+        Elections elections = new Elections(image.brokers());
+        Outcome<PartitionRegistration> elected = command.kind() == ElectLeader.Kind.PREFERRED
+                ? preferred(elections, partition)
+                : unclean(elections, partition);
+        return elected.map(registration -> new PartitionChanged(topic.get().id(), registration));
+    }
+
+    private static Outcome<PartitionRegistration> preferred(Elections elections, PartitionRegistration partition) {
+        int preferred = partition.targetReplicas().get(0);
+        if (partition.leader() == preferred) {
+            return Outcome.refused(
+                    Reason.ELECTION_NOT_NEEDED,
+                    "The preferred replica, broker " + preferred + ", is already the leader.");
+        }
+        return elections
+                .preferably(partition)
+                .<Outcome<PartitionRegistration>>map(Outcome::done)
+                .orElseGet(() -> Outcome.refused(
+                        Reason.PREFERRED_LEADER_NOT_AVAILABLE,
+                        "The preferred replica, broker " + preferred
+                                + ", is not in the ISR or is not ready to become leader."));
+    }
+
+    private static Outcome<PartitionRegistration> unclean(Elections elections, PartitionRegistration partition) {
+        if (partition.hasLeader()) {
+            return Outcome.refused(
+                    Reason.ELECTION_NOT_NEEDED,
+                    "The partition already has a leader, broker " + partition.leader() + ".");
+        }
+        return elections
+                .settle(partition)
+                .or(() -> elections.uncleanly(partition))
+                .<Outcome<PartitionRegistration>>map(Outcome::done)
+                .orElseGet(() -> Outcome.refused(
+                        Reason.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                        "None of the replicas " + partition.replicas() + " is online."));
+    }
+
+    private static Outcome<PartitionRegistration> move(
+            ClusterImage image, PartitionRegistration partition, List<Integer> target, boolean anyCount) {
+        String complaint = complaint(image, target);
+        if (!complaint.isEmpty()) {
+            return Outcome.refused(Reason.INVALID_REPLICA_ASSIGNMENT, complaint);
+        }
+        List<Integer> settled = without(partition.replicas(), partition.adding());
+        if (!anyCount && target.size() != settled.size()) {
+            return Outcome.refused(
+                    Reason.INVALID_REPLICATION_FACTOR,
+                    "The replication factor would change from %d to %d, which the request does not allow."
+                            .formatted(settled.size(), target.size()));
+        }
+        List<Integer> adding = without(target, settled);
+        List<Integer> removing = without(partition.replicas(), target);
+        List<Integer> all = Stream.concat(target.stream(), removing.stream()).toList();
+        PartitionRegistration moving = partition.on(all, partition.isr(), partition.leader(), adding, removing);
+        return Outcome.done(moving);
+    }
+
+    private static Outcome<PartitionRegistration> cancel(ClusterImage image, PartitionRegistration partition) {
+        if (!partition.reassigning()) {
+            return Outcome.refused(
+                    Reason.NO_REASSIGNMENT_IN_PROGRESS, "No reassignment is in progress for this partition.");
+        }
+        List<Integer> isr = without(partition.isr(), partition.adding());
+        if (isr.isEmpty()) {
+            return Outcome.refused(
+                    Reason.INVALID_REPLICA_ASSIGNMENT,
+                    "Cannot cancel the reassignment: only the replicas that it added are in sync, so records"
+                            + " would be lost.");
+        }
+        List<Integer> replicas = without(partition.replicas(), partition.adding());
+        int leader = isr.contains(partition.leader()) ? partition.leader() : PartitionRegistration.NO_LEADER;
+        PartitionRegistration back = partition.on(replicas, isr, leader, List.of(), List.of());
+        if (back.hasLeader() || !partition.hasLeader()) {
+            return Outcome.done(back);
+        }
+        int elected = new Elections(image.brokers())
+                .settle(back)
+                .map(PartitionRegistration::leader)
+                .orElse(PartitionRegistration.NO_LEADER);
+        return Outcome.done(partition.on(replicas, isr, elected, List.of(), List.of()));
+    }
+
+    private static String complaint(ClusterImage image, List<Integer> target) {
+        if (target.isEmpty()) {
+            return "The replica list is empty.";
+        }
+        if (new HashSet<>(target).size() != target.size()) {
+            return "The replica list " + target + " contains duplicate brokers.";
+        }
+        List<Integer> unknown = target.stream()
+                .filter(node -> !image.brokers().containsKey(node))
+                .toList();
+        return unknown.isEmpty() ? "" : "Brokers " + unknown + " are not registered.";
+    }
+
+    private static List<Integer> without(List<Integer> nodes, List<Integer> taken) {
+        List<Integer> left = new ArrayList<>(nodes);
+        left.removeAll(taken);
+        return left;
+    }
+
+    private static Optional<PartitionRegistration> partition(Optional<TopicRegistration> topic, int partition) {
+        return topic.flatMap(found -> found.partition(partition));
+    }
+
+    private static Outcome<PartitionChanged> unknown(String topic, int partition) {
+        return Outcome.refused(
+                Reason.UNKNOWN_TOPIC_OR_PARTITION, "Partition " + topic + "-" + partition + " does not exist.");
+    }
+}

@@ -1,0 +1,6 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.common.TopicId;
+
+/** A leader epoch observed at the source of a mirrored partition. Immutable. */
+public record SourceLeaderEpoch(TopicId topicId, int partition, int leaderEpoch) {}

@@ -1,0 +1,24 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.common.TopicId;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A topic in the source cluster that is to be mirrored. Immutable.
+ *
+ * @param settings its effective configs at the source, by Kafka config name, including broker defaults
+ * @param changed the names of the configs that changed at the source since the last poll
+ */
+public record SourceTopic(
+        TopicId id,
+        String name,
+        int partitions,
+        int replicationFactor,
+        Map<String, String> settings,
+        Set<String> changed) {
+    public SourceTopic {
+        settings = Map.copyOf(settings);
+        changed = Set.copyOf(changed);
+    }
+}

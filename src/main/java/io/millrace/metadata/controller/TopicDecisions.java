@@ -1,0 +1,200 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.MetadataChange.PartitionsAdded;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.MirrorTopic;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicNames;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.placement.ReplicaPlacement;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.text.Amounts;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/** Evaluates the creation of one topic, or the addition of partitions to it. Owned by the controller's worker. */
+final class TopicDecisions {
+    private final BrokerConfig startup;
+    private final RandomGenerator random;
+
+    TopicDecisions(BrokerConfig startup, RandomGenerator random) {
+        this.startup = startup;
+        this.random = random;
+    }
+
+    Outcome<TopicCreated> create(ClusterImage image, CreateTopic command) {
+        Optional<OperationError> unusable = unusable(image, command.name());
+        if (unusable.isPresent()) {
+            return new Outcome.Refused<>(unusable.get());
+        }
+        Outcome<Map<String, String>> configs = configs(image, command.configs());
+        if (configs instanceof Outcome.Refused<Map<String, String>> refused) {
+            return new Outcome.Refused<>(refused.refusal());
+        }
+        Map<String, String> overrides = ((Outcome.Done<Map<String, String>>) configs).value();
+        Optional<String> misplaced = tieringComplaint(command.name(), overrides);
+        if (misplaced.isPresent()) {
+            return Outcome.refused(Reason.INVALID_CONFIG, misplaced.get());
+        }
+        return partitions(image, command)
+                .map(partitions -> new TopicCreated(
+                        new TopicRegistration(TopicId.random(random), command.name(), overrides, partitions)));
+    }
+
+    /** Returns why a topic with this name cannot use the tiered storage that its configs enable; normally empty. */
+    static Optional<String> tieringComplaint(String name, Map<String, String> overrides) {
+        return InternalTopics.isReplayed(name)
+                        && Boolean.parseBoolean(overrides
+                                .getOrDefault("remote.storage.enable", "")
+                                .trim())
+                ? Optional.of("remote.storage.enable cannot be set on " + name
+                        + ", because brokers load this topic from local disk at startup. It is backed up for cluster"
+                        + " restore without this config.")
+                : Optional.empty();
+    }
+
+    /** Returns why the name cannot be used for a new topic; empty if it can. */
+    static Optional<OperationError> unusable(ClusterImage image, String name) {
+        Optional<String> badName = TopicNames.complaint(name);
+        if (badName.isPresent()) {
+            return Optional.of(new OperationError(Reason.INVALID_TOPIC, badName.get()));
+        }
+        if (image.topic(name).isPresent()) {
+            // Kafka's exact wording, because scripts match on it.
+            return Optional.of(new OperationError(Reason.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists."));
+        }
+        return collidingWith(image, name)
+                .map(other -> new OperationError(
+                        Reason.INVALID_TOPIC,
+                        ("Topic '%s' collides with existing topic '%s', because metric names do not distinguish '.'"
+                                        + " from '_'.")
+                                .formatted(name, other)));
+    }
+
+    Outcome<PartitionsAdded> addPartitions(ClusterImage image, AddPartitions command) {
+        Optional<TopicRegistration> found = image.topic(command.topic());
+        if (found.isEmpty()) {
+            return Outcome.refused(
+                    Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + command.topic() + "' does not exist.");
+        }
+        TopicRegistration topic = found.get();
+        Optional<MirrorLink> source = image.mirrors().sourceOf(topic.id());
+        if (source.isPresent()) {
+            return Outcome.refused(
+                    Reason.POLICY_VIOLATION,
+                    ("%s is a mirror topic, and its partition count follows the source topic at %s. Add the"
+                                    + " partitions in the source cluster.")
+                            .formatted(topic.name(), source.get().address()));
+        }
+        int present = topic.partitions().size();
+        if (command.count() <= present) {
+            return Outcome.refused(
+                    Reason.INVALID_PARTITIONS,
+                    "Topic '%s' currently has %d partitions; %d would not be an increase."
+                            .formatted(topic.name(), present, command.count()));
+        }
+        int added = command.count() - present;
+        Optional<List<List<Integer>>> chosen = command.assignments();
+        if (chosen.isPresent() && chosen.get().size() != added) {
+            return Outcome.refused(
+                    Reason.INVALID_REPLICA_ASSIGNMENT,
+                    "The request has replica assignments for %s, but adds %s."
+                            .formatted(
+                                    Amounts.count(chosen.get().size(), "partition"),
+                                    Amounts.count(added, "partition")));
+        }
+        int replicationFactor = topic.partitions().get(0).replicas().size();
+        ReplicaPlacement placement = new ReplicaPlacement(image);
+        return chosen.map(replicas -> placement.manual(present, replicas, replicationFactor))
+                .orElseGet(() -> placement.place(topic.name(), present, added, replicationFactor))
+                .map(partitions -> new PartitionsAdded(topic.id(), atFirstEpoch(topic, partitions)));
+    }
+
+    private static List<PartitionRegistration> atFirstEpoch(
+            TopicRegistration topic, List<PartitionRegistration> added) {
+        int epoch = MirrorTopic.firstEpochOfNewPartition(topic);
+        return epoch == 0
+                ? added
+                : added.stream()
+                        .map(partition -> partition.behindEpoch(epoch - 1))
+                        .toList();
+    }
+
+    private static Optional<String> collidingWith(ClusterImage image, String name) {
+        if (name.indexOf('.') < 0 && name.indexOf('_') < 0) {
+            return Optional.empty();
+        }
+        return image.topicsByName().keySet().stream()
+                .filter(other -> TopicNames.collide(name, other))
+                .findFirst();
+    }
+
+    private Outcome<Map<String, String>> configs(ClusterImage image, List<ConfigOperation> operations) {
+        Map<String, String> overrides = new HashMap<>();
+        for (ConfigOperation operation : operations) {
+            if (operation.value().isEmpty()) {
+                return Outcome.refused(Reason.INVALID_CONFIG, "Config " + operation.key() + " requires a value.");
+            }
+            overrides.put(operation.key(), operation.value().get());
+        }
+        Optional<String> complaint = TopicConfig.complaint(EffectiveConfigs.ofBroker(startup, image), overrides);
+        return complaint
+                .<Outcome<Map<String, String>>>map(text -> Outcome.refused(Reason.INVALID_CONFIG, text))
+                .orElseGet(() -> Outcome.done(overrides));
+    }
+
+    private Outcome<List<PartitionRegistration>> partitions(ClusterImage image, CreateTopic command) {
+        ReplicaPlacement placement = new ReplicaPlacement(image);
+        if (!command.assignments().isEmpty()) {
+            return manual(placement, command);
+        }
+        int replicationFactor = command.replicationFactor() == CreateTopic.DEFAULT
+                ? startup.defaultReplicationFactor()
+                : command.replicationFactor();
+        if (replicationFactor < 1) {
+            return Outcome.refused(
+                    Reason.INVALID_REPLICATION_FACTOR,
+                    "Replication factor " + replicationFactor
+                            + " is invalid: it must be at least 1, or -1 to use the default.");
+        }
+        int count = command.partitions() == CreateTopic.DEFAULT ? startup.numPartitions() : command.partitions();
+        if (count < 1) {
+            return Outcome.refused(
+                    Reason.INVALID_PARTITIONS,
+                    "Partition count " + count + " is invalid: it must be at least 1, or -1 to use the default.");
+        }
+        return placement.place(command.name(), 0, count, replicationFactor);
+    }
+
+    private static Outcome<List<PartitionRegistration>> manual(ReplicaPlacement placement, CreateTopic command) {
+        if (command.replicationFactor() != CreateTopic.DEFAULT || command.partitions() != CreateTopic.DEFAULT) {
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST,
+                    "The partition count and the replication factor must be -1 when a manual replica assignment"
+                            + " is specified.");
+        }
+        Map<Integer, List<Integer>> assignments = command.assignments();
+        List<List<Integer>> inOrder = IntStream.range(0, assignments.size())
+                .mapToObj(assignments::get)
+                .takeWhile(replicas -> replicas != null)
+                .toList();
+        if (inOrder.size() != assignments.size()) {
+            return Outcome.refused(
+                    Reason.INVALID_REPLICA_ASSIGNMENT, "Partitions must be numbered consecutively, starting at 0.");
+        }
+        return placement.manual(0, inOrder, inOrder.get(0).size());
+    }
+}

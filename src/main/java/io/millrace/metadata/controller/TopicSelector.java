@@ -1,0 +1,20 @@
+package io.millrace.metadata.controller;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.TopicId;
+import java.util.Optional;
+
+/** Identifies a topic in a command, by name or by ID. Immutable. */
+public sealed interface TopicSelector {
+    /** Selects a topic by name. */
+    record ByName(String name) implements TopicSelector {}
+
+    /** Selects a topic by ID. */
+    record ById(TopicId id) implements TopicSelector {}
+
+    /** Looks up the topic in an image. */
+    default Optional<TopicRegistration> find(ClusterImage image) {
+        return this instanceof ByName byName ? image.topic(byName.name()) : image.topic(((ById) this).id());
+    }
+}

@@ -1,0 +1,89 @@
+package io.millrace.metadata.controller.placement;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A proposed reassignment that balances partitions across brokers, first within each topic and then overall. Immutable.
+ * Creating one moves nothing.
+ */
+public record RebalanceProposal(List<Move> moves) {
+    public RebalanceProposal {
+        moves = List.copyOf(moves);
+    }
+
+    /** A partition, identified by topic name and index. Immutable. */
+    public record Place(String topic, int partition) {}
+
+    /**
+     * A partition with its replicas before and after, preferred leader first. Immutable.
+     *
+     * @param leader the current leader, or {@link PartitionRegistration#NO_LEADER}
+     */
+    public record Move(Place place, int leader, List<Integer> from, List<Integer> to) {
+        public Move {
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+        }
+    }
+
+    /** Returns the brokers eligible for new replicas: those that are up and not draining. */
+    public static List<Integer> candidates(ClusterImage image) {
+        return image.brokers().values().stream()
+                .filter(broker -> broker.active() && !broker.draining())
+                .map(BrokerRegistration::nodeId)
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Computes a proposal for the given partitions, ignoring those that do not exist. A partition stays in place if it
+     * needs more replicas than there are brokers, or if it has no leader to replicate from.
+     *
+     * @param brokers the candidate brokers
+     * @param replicaCount the target replication factor; empty to keep each partition's current one
+     */
+    public static RebalanceProposal of(
+            ClusterImage image, List<Place> places, List<Integer> brokers, Optional<Integer> replicaCount) {
+        ReplicaBalancer spread = new ReplicaBalancer(image, brokers);
+        List<ReplicaBalancer.Placed> chosen = new ArrayList<>();
+        List<Move> staying = new ArrayList<>();
+        Set<Place> wanted = new HashSet<>(places);
+        for (TopicRegistration topic : image.topicsByName().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                Place place = new Place(topic.name(), partition.partition());
+                List<Integer> now = partition.targetReplicas();
+                boolean moves = partition.hasLeader() && replicaCount.orElse(now.size()) <= brokers.size();
+                if (wanted.contains(place) && moves) {
+                    chosen.add(new ReplicaBalancer.Placed(place, partition));
+                    continue;
+                }
+                spread.count(topic.name(), now);
+                if (wanted.contains(place)) {
+                    staying.add(new Move(place, partition.leader(), now, now));
+                }
+            }
+        }
+        chosen.sort(Comparator.comparing((ReplicaBalancer.Placed each) -> each.topic())
+                .thenComparing(each -> each.place().partition()));
+        chosen.forEach(each -> spread.begin(
+                each, replicaCount.orElse(each.before().targetReplicas().size())));
+        spread.even(chosen);
+        Stream<Move> moving = chosen.stream()
+                .map(each -> new Move(
+                        each.place(), each.before().leader(), each.before().targetReplicas(), each.replicas()));
+        return new RebalanceProposal(Stream.concat(moving, staying.stream())
+                .sorted(Comparator.comparing((Move each) -> each.place().topic())
+                        .thenComparing(each -> each.place().partition()))
+                .toList());
+    }
+}

@@ -1,0 +1,217 @@
+package io.millrace.metadata.controller.placement;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.placement.RebalanceProposal.Place;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Balances replicas and leaders across brokers. It starts from the current assignment and moves one replica at a time
+ * while that improves the balance, to avoid unnecessary data movement. A partition never ends up on fewer racks. Each
+ * step reduces the sum of the squared counts, so the search terminates. Confined to the proposal that creates it.
+ */
+final class ReplicaBalancer {
+    /** A weight that makes balance within a topic outrank any imbalance across all topics. */
+    private static final long OF_TOPIC = 1L << 32;
+
+    private final ClusterImage image;
+    private final List<Integer> brokers;
+    private final Load replicas = new Load();
+    private final Load leaders = new Load();
+
+    ReplicaBalancer(ClusterImage image, List<Integer> brokers) {
+        this.image = image;
+        this.brokers = List.copyOf(brokers);
+    }
+
+    /** A partition and its tentative replicas. */
+    record Placed(Place place, PartitionRegistration before, List<Integer> replicas) {
+        Placed(Place place, PartitionRegistration before) {
+            this(place, before, new ArrayList<>());
+        }
+
+        String topic() {
+            return place.topic();
+        }
+    }
+
+    /** A count per broker, both per topic and in total. */
+    private static final class Load {
+        private final Map<String, Map<Integer, Integer>> ofTopics = new HashMap<>();
+        private final Map<Integer, Integer> ofAll = new HashMap<>();
+
+        void add(String topic, int broker, int change) {
+            ofTopics.computeIfAbsent(topic, first -> new HashMap<>()).merge(broker, change, Integer::sum);
+            ofAll.merge(broker, change, Integer::sum);
+        }
+
+        int inTopic(String topic, int broker) {
+            return ofTopics.getOrDefault(topic, Map.of()).getOrDefault(broker, 0);
+        }
+
+        long of(String topic, int broker) {
+            return inTopic(topic, broker) * OF_TOPIC + ofAll.getOrDefault(broker, 0);
+        }
+
+        /**
+         * Returns how much moving one item between the brokers improves the balance. A result below 1 means no
+         * improvement.
+         */
+        long gain(String topic, int from, int to) {
+            return of(topic, from) - of(topic, to) - OF_TOPIC - 1;
+        }
+    }
+
+    /** Counts a partition that is not being moved. */
+    void count(String topic, List<Integer> nodes) {
+        nodes.forEach(node -> replicas.add(topic, node, 1));
+        leaders.add(topic, nodes.get(0), 1);
+    }
+
+    /** Keeps the replicas that can stay, and fills the remaining slots with the least loaded brokers. */
+    void begin(Placed partition, int count) {
+        List<Integer> chosen = partition.replicas();
+        partition.before().targetReplicas().stream()
+                .filter(brokers::contains)
+                .limit(count)
+                .forEach(chosen::add);
+        chosen.forEach(node -> replicas.add(partition.topic(), node, 1));
+        while (chosen.size() < Math.min(count, brokers.size())) {
+            int next = brokers.stream()
+                    .filter(node -> !chosen.contains(node))
+                    .min(Comparator.<Integer>comparingLong(node -> -racks(with(chosen, chosen.size(), node)))
+                            .thenComparingLong(node -> replicas.of(partition.topic(), node)))
+                    .orElseThrow();
+            chosen.add(next);
+            replicas.add(partition.topic(), next, 1);
+        }
+        leaders.add(partition.topic(), chosen.get(0), 1);
+    }
+
+    void even(List<Placed> chosen) {
+        boolean changed = true;
+        while (changed) {
+            changed = false;
+            for (Placed partition : chosen) {
+                changed |= moveOne(partition);
+            }
+        }
+        Map<String, List<Placed>> topics = chosen.stream().collect(Collectors.groupingBy(Placed::topic));
+        changed = true;
+        while (changed) {
+            changed = false;
+            for (Placed partition : chosen) {
+                changed |= lead(partition);
+            }
+            for (List<Placed> partitions : topics.values()) {
+                changed |= leadInTurn(partitions);
+            }
+        }
+    }
+
+    /** Makes the best single replica move for a partition, if any improves the balance. */
+    private boolean moveOne(Placed partition) {
+        String topic = partition.topic();
+        List<Integer> nodes = partition.replicas();
+        long best = 0;
+        int bestPlace = -1;
+        int bestBroker = -1;
+        for (int place = 0; place < nodes.size(); place++) {
+            for (int broker : brokers) {
+                long gain = replicas.gain(topic, nodes.get(place), broker);
+                if (gain > best && !nodes.contains(broker) && racks(with(nodes, place, broker)) >= racks(nodes)) {
+                    best = gain;
+                    bestPlace = place;
+                    bestBroker = broker;
+                }
+            }
+        }
+        if (bestPlace < 0) {
+            return false;
+        }
+        int gone = nodes.set(bestPlace, bestBroker);
+        replicas.add(topic, gone, -1);
+        replicas.add(topic, bestBroker, 1);
+        if (bestPlace == 0) {
+            leaders.add(topic, gone, -1);
+            leaders.add(topic, bestBroker, 1);
+        }
+        return true;
+    }
+
+    private boolean lead(Placed partition) {
+        String topic = partition.topic();
+        int now = partition.replicas().get(0);
+        Optional<Integer> better = partition.replicas().stream()
+                .filter(node -> leaders.gain(topic, now, node) > 0)
+                .min(Comparator.comparingLong(node -> leaders.of(topic, node)));
+        better.ifPresent(next -> putFirst(partition, next));
+        return better.isPresent();
+    }
+
+    private void putFirst(Placed partition, int next) {
+        leaders.add(partition.topic(), partition.replicas().get(0), -1);
+        leaders.add(partition.topic(), next, 1);
+        partition.replicas().remove(Integer.valueOf(next));
+        partition.replicas().add(0, next);
+    }
+
+    /**
+     * Transfers leadership in two hops, for when the overloaded and the underloaded broker share no partition. An
+     * intermediate broker takes over one leadership and hands off another.
+     */
+    private boolean leadInTurn(List<Placed> partitions) {
+        String topic = partitions.get(0).topic();
+        int[] counts = brokers.stream()
+                .mapToInt(broker -> leaders.inTopic(topic, broker))
+                .sorted()
+                .toArray();
+        if (counts[counts.length - 1] - counts[0] <= 1) {
+            return false;
+        }
+        for (Placed first : partitions) {
+            int most = leaders.inTopic(topic, first.replicas().get(0));
+            for (Placed second : partitions) {
+                int between = second.replicas().get(0);
+                int least = second.replicas().stream()
+                        .min(Comparator.comparingInt(node -> leaders.inTopic(topic, node)))
+                        .orElseThrow();
+                if (first.replicas().indexOf(between) > 0 && most - leaders.inTopic(topic, least) > 1) {
+                    putFirst(second, least);
+                    putFirst(first, between);
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns a copy of the list with the broker set at the given index, or appended. */
+    private static List<Integer> with(List<Integer> nodes, int place, int node) {
+        List<Integer> changed = new ArrayList<>(nodes);
+        if (place == nodes.size()) {
+            changed.add(node);
+        } else {
+            changed.set(place, node);
+        }
+        return changed;
+    }
+
+    /** Returns the number of distinct racks. A broker without a rack counts as its own. */
+    private long racks(List<Integer> nodes) {
+        return nodes.stream()
+                .map(node -> Optional.ofNullable(image.brokers().get(node))
+                        .flatMap(BrokerRegistration::rack)
+                        .map(rack -> "rack " + rack)
+                        .orElse("node " + node))
+                .distinct()
+                .count();
+    }
+}

@@ -1,0 +1,7 @@
+/**
+ * Replica placement: for new partitions, for draining a broker, and for rebalancing. Pure. May use metadata and common.
+ */
+@NullMarked
+package io.millrace.metadata.controller.placement;
+
+import org.jspecify.annotations.NullMarked;

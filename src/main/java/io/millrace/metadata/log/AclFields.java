@@ -1,0 +1,54 @@
+package io.millrace.metadata.log;
+
+import io.millrace.metadata.MetadataChange.AccessRuled;
+import io.millrace.security.access.AclEntry;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.security.access.ResourcePattern;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+
+/**
+ * Serializes ACLs: the resource pattern once, then each ACL without it. Types and operations use Kafka's codes.
+ * Stateless.
+ */
+final class AclFields {
+    private AclFields() {}
+
+    static void write(DataOutput out, AccessRuled ruled) throws IOException {
+        ResourcePattern pattern = ruled.pattern();
+        out.writeByte(pattern.kind().code());
+        out.writeUTF(pattern.name());
+        out.writeBoolean(pattern.prefixed());
+        Fields.writeList(out, ruled.rules(), AclFields::writeRule);
+    }
+
+    private static void writeRule(DataOutput out, AclEntry rule) throws IOException {
+        out.writeUTF(rule.principal());
+        out.writeUTF(rule.host());
+        out.writeByte(rule.operation().code());
+        out.writeBoolean(rule.allows());
+    }
+
+    static AccessRuled read(DataInput in) throws IOException {
+        ResourcePattern pattern = new ResourcePattern(
+                ResourceKind.of(in.readByte()).orElseThrow(() -> newer("resource type")),
+                in.readUTF(),
+                in.readBoolean());
+        return new AccessRuled(pattern, Fields.readList(in, rules -> readRule(rules, pattern)));
+    }
+
+    private static AclEntry readRule(DataInput in, ResourcePattern pattern) throws IOException {
+        return new AclEntry(
+                pattern,
+                in.readUTF(),
+                in.readUTF(),
+                Operation.of(in.readByte()).orElseThrow(() -> newer("operation")),
+                in.readBoolean());
+    }
+
+    private static IOException newer(String what) {
+        return new NewerVersionException("an ACL with an unknown " + what + " was");
+    }
+}

@@ -1,0 +1,66 @@
+package io.millrace.metadata.log;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.MetadataLogState;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Serializes the complete metadata for a backup outside the cluster, and initializes a metadata log from such a backup.
+ * Stateless.
+ */
+public final class MetadataBackupCodec {
+    private static final int CHANGES_PER_FRAME = 1_000;
+
+    private MetadataBackupCodec() {}
+
+    /** Serializes the state as snapshot frames, which {@link #of} reads. */
+    public static byte[] toBytes(ClusterState state) throws IOException {
+        List<MetadataChange> changes = state.toChanges();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (int from = 0; from < changes.size(); from += CHANGES_PER_FRAME) {
+            List<MetadataChange> part = changes.subList(from, Math.min(changes.size(), from + CHANGES_PER_FRAME));
+            bytes.writeBytes(new MetadataLogFrame.Snapshot(state.image().version(), part)
+                    .encode()
+                    .array());
+        }
+        return bytes.toByteArray();
+    }
+
+    /**
+     * Deserializes a state.
+     *
+     * @throws IOException if the bytes are corrupt or were written by a newer version
+     */
+    public static ClusterState of(byte[] bytes) throws IOException {
+        ClusterState state = MetadataLogState.BLANK.state();
+        int position = 0;
+        while (position < bytes.length) {
+            Optional<MetadataLogFrame.Located> located = MetadataLogFrame.decode(bytes, position);
+            if (located.isEmpty() || !(located.get().frame() instanceof MetadataLogFrame.Snapshot part)) {
+                throw new IOException("The metadata backup is corrupt at byte " + position + ".");
+            }
+            state = state.apply(part.changes()).at(part.version());
+            position = located.get().nextPosition();
+        }
+        return state;
+    }
+
+    /**
+     * Initializes a broker's metadata log with a state. Brokers initialized with the same state have identical logs, so
+     * any majority of them can form a quorum.
+     *
+     * @param directory the first log directory, which must not have a metadata log yet
+     */
+    public static void begin(Path directory, ClusterState state) throws IOException {
+        try (FileMetadataLog journal = FileMetadataLog.open(directory)) {
+            EntryId last = new EntryId(0, state.image().version(), 0, 0);
+            journal.install(new MetadataLogState(last, state.image().brokers().keySet(), state));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.millrace.metadata.log;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.CommitOutcome;
+import io.millrace.metadata.CommitOutcome.Committed;
+import io.millrace.metadata.CommitOutcome.Conflict;
+import io.millrace.metadata.MetadataChange;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The metadata store of a standalone broker, backed only by the local metadata log. Owned by the controller's worker.
+ */
+public final class StandaloneClusterStore implements ClusterStore {
+    private final FileMetadataLog journal;
+    /** Published to other threads through {@link #state}. */
+    private volatile ClusterState state;
+
+    private StandaloneClusterStore(FileMetadataLog journal) {
+        this.journal = journal;
+        this.state = journal.state();
+    }
+
+    /** Returns whether the log directory contains a metadata log. */
+    public static boolean exists(Path directory) {
+        return Files.exists(directory.resolve(FileMetadataLog.FILE_NAME));
+    }
+
+    /**
+     * Opens or creates the metadata log in a log directory.
+     *
+     * @param directory the first log directory; created if missing
+     * @throws IOException with a user-facing message, including when another process has the log open, or when it
+     *     belongs to a cluster member, which must not change metadata on its own
+     */
+    public static StandaloneClusterStore open(Path directory, int nodeId) throws IOException {
+        FileMetadataLog journal = FileMetadataLog.open(directory, ClusterState.empty(nodeId));
+        if (journal.tail().last().term() > 0) {
+            String voters = journal.tail().voters().stream().sorted().toList().toString();
+            journal.close();
+            throw new IOException(directory.toAbsolutePath() + " belongs to a member of a cluster with voters " + voters
+                    + ". Start the broker with --cluster, or set log.dirs to a different directory.");
+        }
+        return new StandaloneClusterStore(journal);
+    }
+
+    @Override
+    public ClusterState state() {
+        return state;
+    }
+
+    @Override
+    public CommitOutcome commit(List<MetadataChange> changes, long expectedVersion) throws IOException {
+        if (state.image().version() != expectedVersion) {
+            return new Conflict(state);
+        }
+        state = journal.append(changes);
+        return new Committed(state);
+    }
+
+    @Override
+    public void close() throws IOException {
+        journal.close();
+    }
+}

@@ -1,0 +1,75 @@
+package io.millrace.metadata.log;
+
+import io.millrace.metadata.MetadataChange.TierChanged;
+import io.millrace.metadata.MetadataChange.TopicShelved;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.TopicId;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Serializes the remote storage state of partitions, and soft-deleted topics. Stateless. */
+final class TierFields {
+    private TierFields() {}
+
+    static void write(DataOutput out, TierChanged change) throws IOException {
+        Fields.writeTopicId(out, change.topicId());
+        out.writeInt(change.partition());
+        out.writeBoolean(change.mark().isPresent());
+        if (change.mark().isPresent()) {
+            RemoteLogRange mark = change.mark().get();
+            out.writeInt(mark.term());
+            out.writeLong(mark.sequence());
+            out.writeLong(mark.random());
+            out.writeLong(mark.startOffset());
+            out.writeLong(mark.endOffset());
+            out.writeInt(mark.lastEpoch());
+            out.writeLong(mark.sizeBytes());
+            out.writeInt(mark.segments());
+        }
+    }
+
+    static TierChanged read(DataInput in) throws IOException {
+        TopicId topicId = Fields.readTopicId(in);
+        int partition = in.readInt();
+        return new TierChanged(topicId, partition, in.readBoolean() ? Optional.of(readMark(in)) : Optional.empty());
+    }
+
+    static void write(DataOutput out, TopicShelved change) throws IOException {
+        Fields.writeTopicId(out, change.topicId());
+        out.writeBoolean(change.as().isPresent());
+        if (change.as().isPresent()) {
+            TopicRegistration topic = change.as().get().topic();
+            out.writeLong(change.as().get().untilMs());
+            out.writeUTF(topic.name());
+            Fields.writeConfigs(out, topic.overrides());
+            Fields.writeList(out, topic.partitions(), Fields::writePartition);
+        }
+    }
+
+    static TopicShelved readShelved(DataInput in) throws IOException {
+        TopicId id = Fields.readTopicId(in);
+        if (!in.readBoolean()) {
+            return new TopicShelved(id, Optional.empty());
+        }
+        long untilMs = in.readLong();
+        TopicRegistration topic = new TopicRegistration(
+                id, in.readUTF(), Fields.readConfigs(in), Fields.readList(in, Fields::readPartition));
+        return new TopicShelved(id, Optional.of(new SoftDeletedTopic(topic, untilMs)));
+    }
+
+    private static RemoteLogRange readMark(DataInput in) throws IOException {
+        return new RemoteLogRange(
+                in.readInt(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readInt(),
+                in.readLong(),
+                in.readInt());
+    }
+}

@@ -1,0 +1,44 @@
+package io.millrace.metadata.log;
+
+import io.millrace.metadata.MetadataChange.TokenChanged;
+import io.millrace.security.delegation.DelegationToken;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Serializes a delegation token: its ID, a presence flag and, if present, its fields. Stateless. */
+final class TokenFields {
+    private TokenFields() {}
+
+    static void write(DataOutput out, TokenChanged change) throws IOException {
+        out.writeUTF(change.id());
+        out.writeBoolean(change.token().isPresent());
+        if (change.token().isPresent()) {
+            DelegationToken token = change.token().get();
+            out.writeUTF(token.owner());
+            out.writeUTF(token.requester());
+            Fields.writeList(out, token.renewers(), DataOutput::writeUTF);
+            out.writeLong(token.issuedMs());
+            out.writeLong(token.maxMs());
+            out.writeLong(token.expiryMs());
+        }
+    }
+
+    static TokenChanged read(DataInput in) throws IOException {
+        String id = in.readUTF();
+        if (!in.readBoolean()) {
+            return new TokenChanged(id, Optional.empty());
+        }
+        return new TokenChanged(
+                id,
+                Optional.of(new DelegationToken(
+                        id,
+                        in.readUTF(),
+                        in.readUTF(),
+                        Fields.readList(in, DataInput::readUTF),
+                        in.readLong(),
+                        in.readLong(),
+                        in.readLong())));
+    }
+}

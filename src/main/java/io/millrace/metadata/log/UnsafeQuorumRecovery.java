@@ -1,0 +1,68 @@
+package io.millrace.metadata.log;
+
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.quorum.EntryId;
+import io.millrace.metadata.quorum.MetadataLogState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Unsafe quorum recovery: rewrites the metadata log of a stopped broker whose cluster has permanently lost a majority
+ * of its voters. Only an operator can know that, so only a CLI command uses this class. Confined to one thread.
+ */
+public final class UnsafeQuorumRecovery implements AutoCloseable {
+    /** Large enough to exceed any term that the lost brokers may have voted in. */
+    private static final long TERMS_BETWEEN = 1_000_000;
+
+    private final FileMetadataLog journal;
+    private final Instant lastWritten;
+
+    private UnsafeQuorumRecovery(FileMetadataLog journal, Instant lastWritten) {
+        this.journal = journal;
+        this.lastWritten = lastWritten;
+    }
+
+    /**
+     * Opens the metadata log in a broker's first log directory.
+     *
+     * @throws IOException with a user-facing message, including when the broker is still running
+     */
+    public static UnsafeQuorumRecovery open(Path directory) throws IOException {
+        if (!StandaloneClusterStore.exists(directory)) {
+            throw new IOException(directory.toAbsolutePath()
+                    + " contains no metadata log. Specify the first directory in the broker's log.dirs.");
+        }
+        Instant lastWritten = FileMetadataLog.lastWritten(directory);
+        return new UnsafeQuorumRecovery(FileMetadataLog.open(directory), lastWritten);
+    }
+
+    /** Returns the contents of the metadata log. */
+    public MetadataLogState state() {
+        return journal.tail();
+    }
+
+    /** Returns when the broker last received a metadata change. */
+    public Instant lastWritten() {
+        return lastWritten;
+    }
+
+    /** Makes the surviving brokers the only voters, and commits the changes in a new term. */
+    public void goOnWithout(Set<Integer> lost, List<MetadataChange> changes) throws IOException {
+        MetadataLogState before = journal.tail();
+        Set<Integer> left = new HashSet<>(before.voters());
+        left.removeAll(lost);
+        long term = Math.max(journal.promisedTerm(), before.last().term()) + TERMS_BETWEEN;
+        journal.promise(term);
+        var state = before.state().apply(changes);
+        journal.install(new MetadataLogState(new EntryId(term, state.image().version(), 0, 0), left, state));
+    }
+
+    @Override
+    public void close() throws IOException {
+        journal.close();
+    }
+}

@@ -1,0 +1,33 @@
+package io.millrace.metadata.quorum;
+
+/**
+ * The position of an entry in the metadata log, and the identity of its proposer. Immutable.
+ *
+ * <p>Term and version, the equivalent of Raft's term and index, order all entries. Within a term each version is
+ * assigned once, by the leader or, in the legacy protocol, by a compare-and-set on the head register. A term starts
+ * after everything committed before it. Writer and sequence distinguish entries that were proposed for the same
+ * position.
+ *
+ * @param term increases with every election or, in the legacy protocol, whenever the register is rebuilt from the logs
+ * @param version the image version after this entry
+ * @param writer the proposer's node ID
+ * @param sequence never reused by a writer, even after a restart
+ */
+public record EntryId(long term, long version, int writer, long sequence) {
+    /** The position of an empty log. */
+    public static final EntryId NONE = new EntryId(0, 0, 0, 0);
+
+    public boolean isAfter(EntryId other) {
+        return term > other.term || (term == other.term && version > other.version);
+    }
+
+    /** Returns whether a log that ends at this position contains the given entry. Logs never diverge within a term. */
+    public boolean covers(EntryId commit) {
+        return equals(commit) || (term == commit.term && version > commit.version);
+    }
+
+    @Override
+    public String toString() {
+        return term + "." + version + "@" + writer;
+    }
+}

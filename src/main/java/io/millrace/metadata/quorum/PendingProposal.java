@@ -1,0 +1,94 @@
+package io.millrace.metadata.quorum;
+
+import io.millrace.metadata.CommitOutcome.Committed;
+import io.millrace.metadata.CommitOutcome.Conflict;
+import io.millrace.metadata.quorum.Proposal.Decided;
+import io.millrace.metadata.quorum.Proposal.Result;
+import io.millrace.metadata.quorum.Proposal.Undecided;
+import io.millrace.common.Invariants;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A pending proposal and the log entry created for it. Owned by its {@link QuorumNode}. */
+final class PendingProposal {
+    private static final long AGAIN_MS = 100;
+
+    private final Proposal proposal;
+    private @Nullable Entry entry;
+    private int saidTimes;
+    private long saidAtMs;
+
+    PendingProposal(Proposal proposal) {
+        this.proposal = proposal;
+    }
+
+    /** Returns whether to send the proposal now. It is resent periodically, because it or its outcome may be lost. */
+    boolean isToBeSaid(long nowMs) {
+        return saidTimes == 0 || nowMs - saidAtMs >= AGAIN_MS;
+    }
+
+    /** Records a send and returns the number of earlier sends. */
+    int say(long nowMs) {
+        saidAtMs = nowMs;
+        return saidTimes++;
+    }
+
+    boolean isOverdue(long nowMs) {
+        return nowMs >= proposal.deadlineMs();
+    }
+
+    void answer(Result result) {
+        proposal.reply().accept(result);
+    }
+
+    /**
+     * Returns the entry to append after the given log. A retry returns the same entry, since the earlier attempt may
+     * have succeeded.
+     *
+     * @return empty if the entry would add or remove more than one voter, because the old and new majorities might not
+     *     overlap
+     */
+    Optional<Entry> entryBehind(MetadataLogState history, int writer, long sequence) {
+        Entry tried = entry;
+        if (tried != null) {
+            Invariants.check(tried.base().equals(history.last()), "%s was proposed after %s", tried, history.last());
+            return Optional.of(tried);
+        }
+        EntryId last = history.last();
+        Entry made = new Entry(
+                new EntryId(last.term(), last.version() + 1, writer, sequence),
+                last,
+                history.voters(),
+                proposal.changes());
+        Set<Integer> after = made.votersAfter();
+        long moved = after.stream().filter(id -> !made.voters().contains(id)).count()
+                + made.voters().stream().filter(id -> !after.contains(id)).count();
+        if (moved > 1) {
+            return Optional.empty();
+        }
+        entry = made;
+        return Optional.of(made);
+    }
+
+    /** Returns the proposal's result once the committed log determines it. */
+    Optional<Result> result(MetadataLogState effective, RecentEntryIds recent) {
+        Entry tried = entry;
+        long version = effective.last().version();
+        if (tried == null) {
+            return version > proposal.expectedVersion()
+                    ? Optional.of(new Decided(new Conflict(effective.state())))
+                    : Optional.empty();
+        }
+        if (version < tried.stamp().version()) {
+            return Optional.empty();
+        }
+        Optional<EntryId> winner = recent.at(tried.stamp().version());
+        if (winner.isEmpty()) {
+            return Optional.of(new Undecided(
+                    "too many entries have been committed since to determine the outcome of this change"));
+        }
+        boolean mine = winner.get().equals(tried.stamp());
+        return Optional.of(new Decided(mine ? new Committed(effective.state()) : new Conflict(effective.state())));
+    }
+}

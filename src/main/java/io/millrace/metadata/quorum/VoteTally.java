@@ -1,0 +1,99 @@
+package io.millrace.metadata.quorum;
+
+import io.millrace.metadata.quorum.Message.Promised;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Tallies the votes for a new term. A majority of the voters is guaranteed to include every committed entry. Owned by
+ * its {@link QuorumNode}.
+ *
+ * <p>A node with an empty log may have lost its disk. It votes, but its vote counts only when all logs are empty and
+ * the cluster is being bootstrapped, when all initial voters of an interrupted bootstrap are present, or when exactly
+ * half of the voters have voted with non-empty logs.
+ */
+public final class VoteTally {
+    private final long term;
+    private final InitialVoters initialVoters;
+    private final Map<Integer, Promised> promises = new TreeMap<>();
+
+    /** The state of the tally. */
+    public sealed interface Verdict {}
+
+    /** Not enough votes yet. */
+    public record Waiting(String why) implements Verdict {}
+
+    /** The election is won. The term can start after the log that {@code holder} has. */
+    public record Won(int holder, EntryId base, Set<Integer> voters) implements Verdict {}
+
+    /**
+     * Creates the tally for a term in which this node has voted for itself.
+     *
+     * @param initialVoters decides which nodes with empty logs may bootstrap a cluster
+     */
+    public VoteTally(long term, InitialVoters initialVoters) {
+        this.term = term;
+        this.initialVoters = initialVoters;
+    }
+
+    public long term() {
+        return term;
+    }
+
+    public void onPromised(int from, Promised promised) {
+        if (promised.term() == term) {
+            promises.put(from, promised);
+        }
+    }
+
+    public Verdict verdict() {
+        Set<Integer> written = promises.entrySet().stream()
+                .filter(promise -> !promise.getValue().last().equals(EntryId.NONE))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (written.isEmpty()) {
+            return found();
+        }
+        Set<String> clusters = promises.values().stream()
+                .map(Promised::clusterId)
+                .filter(id -> !id.isEmpty())
+                .collect(Collectors.toSet());
+        if (clusters.size() > 1) {
+            return new Waiting(
+                    ("the metadata logs of brokers %s belong to different clusters, %s: start every broker with a"
+                                    + " data directory of this cluster")
+                            .formatted(written, clusters));
+        }
+        Map.Entry<Integer, Promised> longest = promises.entrySet().stream()
+                .reduce((one, other) -> last(other).isAfter(last(one)) ? other : one)
+                .orElseThrow();
+        Set<Integer> voters = longest.getValue().voters();
+        boolean foundedOnly = !longest.getValue().changed() && promises.keySet().containsAll(voters);
+        return Majority.of(voters, written) || isHalfEnough(voters, written) || foundedOnly
+                ? new Won(longest.getKey(), last(longest), voters)
+                : new Waiting(Majority.missing(voters, written));
+    }
+
+    /**
+     * With an even number of voters, half of them plus one voter with an empty log are enough. Every committed entry
+     * was on more than half, so one of the non-empty logs has it.
+     */
+    private boolean isHalfEnough(Set<Integer> voters, Set<Integer> written) {
+        long here = voters.stream().filter(written::contains).count();
+        return 2 * here == voters.size()
+                && voters.stream().anyMatch(voter -> promises.containsKey(voter) && !written.contains(voter));
+    }
+
+    private Verdict found() {
+        String missing = initialVoters.missing(promises.keySet());
+        return missing.isEmpty()
+                ? new Won(promises.keySet().iterator().next(), EntryId.NONE, promises.keySet())
+                : new Waiting(missing);
+    }
+
+    private static EntryId last(Map.Entry<Integer, Promised> promise) {
+        return promise.getValue().last();
+    }
+}

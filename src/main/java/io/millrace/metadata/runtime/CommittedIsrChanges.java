@@ -1,0 +1,36 @@
+package io.millrace.metadata.runtime;
+
+import io.millrace.metadata.controller.IsrDecisions;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+
+/** Applies ISR changes by committing them to the metadata. Thread-safe because it has no state of its own. */
+public final class CommittedIsrChanges implements IsrChanges {
+    private final MetadataCommands metadata;
+
+    public CommittedIsrChanges(MetadataCommands metadata) {
+        this.metadata = metadata;
+    }
+
+    @Override
+    public Future<IsrOutcome> propose(IsrProposal proposal) {
+        return metadata.submit(state -> IsrDecisions.change(state, proposal)).compose(CommittedIsrChanges::outcome);
+    }
+
+    /**
+     * A failed commit may still take effect, so its outcome is unknown. A change that was never attempted is rejected.
+     */
+    private static Future<IsrOutcome> outcome(Outcome<IsrOutcome> outcome) {
+        if (outcome instanceof Outcome.Done<IsrOutcome> done) {
+            return Future.succeededFuture(done.value());
+        }
+        OperationError operationError = ((Outcome.Refused<IsrOutcome>) outcome).refusal();
+        return operationError.reason() == Reason.STORAGE_ERROR
+                ? Future.failedFuture(operationError.message())
+                : Future.succeededFuture(new IsrOutcome.Refused(operationError));
+    }
+}

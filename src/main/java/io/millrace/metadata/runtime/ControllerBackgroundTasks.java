@@ -1,0 +1,74 @@
+package io.millrace.metadata.runtime;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.Membership;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.controller.ControllerElection;
+import io.millrace.metadata.controller.ControllerTasks;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The background metadata tasks of a cluster member. It runs for controller and, while it is the controller, fences
+ * brokers, elects leaders, completes reassignments and restores preferred leaders. Owned by the controller's worker.
+ */
+public final class ControllerBackgroundTasks {
+    private final BrokerConfig startup;
+    private final Membership membership;
+    private final ControllerTasks upkeep;
+    private final Clock clock;
+    private long lastRebalanceNanos;
+
+    public ControllerBackgroundTasks(BrokerConfig startup, Membership membership, ControllerTasks upkeep, Clock clock) {
+        this.startup = startup;
+        this.membership = membership;
+        this.upkeep = upkeep;
+        this.clock = clock;
+        this.lastRebalanceNanos = clock.nowNanos();
+    }
+
+    /** Registers a listener that is called, on any thread, when there may be work to do. */
+    void onOccasion(Runnable listener) {
+        membership.onChange(listener);
+    }
+
+    /** Returns the changes that are due. They are derived from the full state, so missed events do no harm. */
+    List<MetadataChange> decide(ClusterState state) {
+        Map<Integer, UUID> members = membership.members();
+        List<MetadataChange> elected = ControllerElection.decide(state, startup.nodeId(), members);
+        if (!elected.isEmpty() || !ControllerElection.isController(state, startup.nodeId())) {
+            return elected;
+        }
+        List<MetadataChange> raised = FeatureLevelDecisions.raise(state, membership.followed());
+        if (!raised.isEmpty()) {
+            return raised;
+        }
+        List<MetadataChange> changes = upkeep.decide(state, members);
+        return changes.isEmpty() && rebalanceIsDue(state)
+                ? upkeep.rebalance(state.image(), startup.leaderImbalancePerBrokerPercentage())
+                : changes;
+    }
+
+    /** Admits the changes only if all brokers support them. */
+    Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
+        return FeatureLevelDecisions.admit(state, changes, membership.followed());
+    }
+
+    private boolean rebalanceIsDue(ClusterState state) {
+        long nowNanos = clock.nowNanos();
+        long intervalNanos = TimeUnit.SECONDS.toNanos(startup.leaderImbalanceCheckIntervalSeconds());
+        if (!EffectiveConfigs.ofBroker(startup, state.image()).autoLeaderRebalanceEnable()
+                || nowNanos - lastRebalanceNanos < intervalNanos) {
+            return false;
+        }
+        lastRebalanceNanos = nowNanos;
+        return true;
+    }
+}

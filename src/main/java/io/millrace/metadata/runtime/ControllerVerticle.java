@@ -1,0 +1,324 @@
+package io.millrace.metadata.runtime;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.CommitOutcome;
+import io.millrace.metadata.CommitUnknownException;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+
+/**
+ * The metadata event loop of this broker, running on a worker context. It dequeues pending commands, evaluates them
+ * sequentially, commits all their changes at once, lets every listener apply the new image, and only then responds. As
+ * a result, a resource reported as created is ready for use, and many small commands share one commit.
+ *
+ * <p>In a cluster, every broker evaluates its own commands. The store orders the commits and rejects those based on a
+ * stale state, whose commands are then evaluated again. Commits from other brokers are applied in the same way.
+ * Background changes are made only by the elected controller; see {@link ControllerBackgroundTasks}.
+ *
+ * <p>Commands arrive from any thread through a bounded concurrent queue. Any thread can read the current image, a
+ * volatile reference to an immutable value. Only the worker changes the remaining state.
+ */
+public final class ControllerVerticle extends VerticleBase implements MetadataCommands, ClusterView {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerVerticle.class);
+    private static final int MAX_ATTEMPTS = 30;
+    private static final long UPKEEP_INTERVAL_MS = 1_000;
+
+    private final ClusterStore store;
+    private final Optional<ControllerBackgroundTasks> duties;
+    private final CommandQueue queue = new CommandQueue();
+    private final ImagePublisher publisher;
+    private final MetadataVersionWaiters waits = new MetadataVersionWaiters();
+    private Optional<MetadataLimits> limits = Optional.empty();
+    private boolean upkeepQueued;
+    private volatile boolean stopped;
+
+    /** Creates the controller of a standalone broker. The caller remains responsible for closing the store. */
+    public ControllerVerticle(ClusterStore store, List<ImageListener> listeners) {
+        this(store.state().image().controllerId(), store, listeners, Optional.empty());
+    }
+
+    /** Creates the controller component of a cluster member. The caller remains responsible for closing the store. */
+    public ControllerVerticle(int nodeId, ClusterStore store, ControllerBackgroundTasks duties) {
+        this(nodeId, store, List.of(), Optional.of(duties));
+    }
+
+    private ControllerVerticle(
+            int nodeId, ClusterStore store, List<ImageListener> listeners, Optional<ControllerBackgroundTasks> duties) {
+        this.store = store;
+        this.duties = duties;
+        this.publisher = new ImagePublisher(
+                nodeId,
+                listeners,
+                ClusterState.empty(store.state().image().controllerId()).image());
+    }
+
+    /** Adds a listener, which is notified of each image after those added earlier. Must be called before deployment. */
+    public void tell(ImageListener listener) {
+        publisher.add(listener);
+    }
+
+    /** Rejects commands that exceed these limits. Must be called before deployment. */
+    public void enforce(MetadataLimits enforced) {
+        limits = Optional.of(enforced);
+        tell(enforced);
+    }
+
+    /** Completes when the broker has applied its stored metadata and opened its partitions. */
+    @Override
+    public Future<?> start() {
+        store.onChange(state -> onWorker(this::turn));
+        duties.ifPresent(upkeep -> {
+            upkeep.onOccasion(() -> onWorker(this::requestUpkeep));
+            vertx.setPeriodic(UPKEEP_INTERVAL_MS, tick -> requestUpkeep());
+        });
+        return publish(store.state());
+    }
+
+    /**
+     * Rejects all queued and future commands. Call this before stopping: the stop is queued on the worker, and without
+     * a quorum each commit ahead of it would delay it until the commit times out. Callable from any thread.
+     */
+    public void refuseCommands() {
+        stopped = true;
+    }
+
+    /**
+     * Completes when no image is being applied, because listeners complete on this worker and need it to be running.
+     */
+    @Override
+    public Future<?> stop() {
+        stopped = true;
+        refuseAll(); // Queued commands need not wait until the current image is applied.
+        return publisher.settled().onComplete(quiet -> {
+            refuseAll();
+            waits.end();
+        });
+    }
+
+    @Override
+    public ClusterImage image() {
+        return publisher.image();
+    }
+
+    @Override
+    public ClusterImage newestImage() {
+        return store.state().image();
+    }
+
+    @Override
+    public int controllerEpoch() {
+        return store.state().controllerEpoch();
+    }
+
+    @Override
+    public int level() {
+        return store.state().level();
+    }
+
+    @Override
+    public <R> Future<Outcome<R>> submit(Command<R> command) {
+        Promise<Outcome<R>> promise = promiseOfCaller(vertx);
+        if (queue.offer(new PendingCommand<>(command, promise))) {
+            context.runOnContext(arrived -> turn());
+        } else {
+            promise.complete(Outcome.refused(
+                    Reason.THROTTLED, CommandQueue.MAX_WAITING + " metadata changes are already queued. Retry later."));
+        }
+        return promise.future();
+    }
+
+    /**
+     * Waits until this broker has applied the given metadata version or a later one. Callable from any thread;
+     * completes on the caller's context.
+     *
+     * @return false if the broker is shutting down or there are too many waiters
+     */
+    public Future<Boolean> actsOn(long version) {
+        Promise<Boolean> acting = promiseOfCaller(vertx);
+        if (image().version() >= version) {
+            acting.complete(true);
+        } else if (stopped) {
+            acting.complete(false);
+        } else {
+            context.runOnContext(arrived -> await(version, acting));
+        }
+        return acting.future();
+    }
+
+    private void await(long version, Promise<Boolean> acting) {
+        if (image().version() >= version) {
+            acting.complete(true);
+        } else if (stopped) {
+            acting.complete(false);
+        } else {
+            waits.add(version, acting);
+        }
+    }
+
+    private static <T> Promise<T> promiseOfCaller(Vertx vertx) {
+        return ((ContextInternal) vertx.getOrCreateContext()).promise();
+    }
+
+    /** Runs work for external callers, which may call after this verticle has stopped and its worker is gone. */
+    private void onWorker(Runnable work) {
+        if (!stopped) {
+            context.runOnContext(called -> work.run());
+        }
+    }
+
+    /** Schedules a run of the background tasks, unless one is already queued. */
+    private void requestUpkeep() {
+        if (duties.isPresent() && !upkeepQueued && !stopped) {
+            upkeepQueued = true;
+            submit(state -> {
+                        upkeepQueued = false;
+                        return new Decision<>(duties.get().decide(state), true);
+                    })
+                    .onComplete(done -> upkeepQueued = false);
+        }
+    }
+
+    /**
+     * Applies commits from other brokers, then processes queued commands. Does nothing while an image is still being
+     * applied.
+     */
+    private void turn() {
+        if (stopped) {
+            refuseAll();
+            return;
+        }
+        if (publisher.publishing()) {
+            return;
+        }
+        ClusterState state = store.state();
+        if (state.image().version() != publisher.image().version()) {
+            publish(state);
+            return;
+        }
+        List<PendingCommand<?>> batch = queue.take();
+        if (batch.isEmpty()) {
+            return;
+        }
+        try {
+            commit(batch);
+        } catch (IOException failed) {
+            LOG.error("Failed to commit a metadata change: {}", failed.getMessage());
+            OperationError operationError = refusalOf(failed);
+            batch.forEach(command -> command.refuse(operationError.reason(), operationError.message()));
+            context.runOnContext(next -> turn());
+        }
+    }
+
+    /** Reports a missing quorum as a timeout, as Kafka's controller does, rather than as a misleading storage error. */
+    private static OperationError refusalOf(IOException failed) {
+        return failed instanceof CommitUnknownException
+                ? new OperationError(
+                        Reason.TIMED_OUT,
+                        "Timed out waiting for a majority of the metadata quorum. " + failed.getMessage())
+                : new OperationError(
+                        Reason.STORAGE_ERROR, "The change could not be written to disk: " + failed.getMessage());
+    }
+
+    private void refuseAll() {
+        while (!queue.isEmpty()) {
+            queue.take().forEach(command -> command.refuse(Reason.SHUTTING_DOWN, "The broker is shutting down."));
+        }
+    }
+
+    private void commit(List<PendingCommand<?>> batch) throws IOException {
+        ClusterState state = store.state();
+        List<MetadataChange> cleared = publisher.cleared();
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            List<MetadataChange> changes = decide(batch, state);
+            changes.addAll(cleared);
+            if (changes.isEmpty()) {
+                finish(batch);
+                return;
+            }
+            CommitOutcome outcome = store.commit(changes, state.image().version());
+            if (outcome instanceof CommitOutcome.Committed committed) {
+                publisher.told(cleared);
+                publish(committed.state()).onSuccess(acted -> finish(batch));
+                return;
+            }
+            state = ((CommitOutcome.Conflict) outcome).current();
+        }
+        throw new IOException("it conflicted with concurrent metadata changes " + MAX_ATTEMPTS + " times");
+    }
+
+    /**
+     * Evaluates each command against the state left by the previous ones. A command that throws is dropped from the
+     * batch without affecting the others. So is a second command that registers or unregisters a broker, because voter
+     * changes are committed one at a time.
+     */
+    private List<MetadataChange> decide(List<PendingCommand<?>> batch, ClusterState state) {
+        List<MetadataChange> changes = new ArrayList<>();
+        ClusterState current = state;
+        for (PendingCommand<?> command : batch) {
+            try {
+                Outcome<List<MetadataChange>> admitted = admit(current, command.decide(current));
+                if (admitted instanceof Outcome.Refused<?> refused) {
+                    command.refuse(refused.refusal().reason(), refused.refusal().message());
+                    continue;
+                }
+                List<MetadataChange> decided = ((Outcome.Done<List<MetadataChange>>) admitted).value();
+                ClusterState next = decided.isEmpty() ? current : current.apply(decided);
+                if (next.brokersMovedSince(state) > 1) {
+                    command.refuse(
+                            Reason.THROTTLED,
+                            "Another broker is being registered or removed. Retry after that change completes.");
+                    continue;
+                }
+                ClusterImage before = current.image();
+                Optional<OperationError> exceeded =
+                        limits.flatMap(limit -> limit.check(decided, publisher.image(), before, next.image()));
+                if (exceeded.isPresent()) {
+                    command.refuse(exceeded.get().reason(), exceeded.get().message());
+                    continue;
+                }
+                current = next;
+                changes.addAll(decided);
+            } catch (RuntimeException bug) {
+                LOG.error("A metadata command failed", bug);
+                command.fail(bug);
+            }
+        }
+        return changes;
+    }
+
+    /** A standalone broker supports all of its own changes. */
+    private Outcome<List<MetadataChange>> admit(ClusterState state, List<MetadataChange> changes) {
+        return duties.map(upkeep -> upkeep.admit(state, changes)).orElseGet(() -> Outcome.done(changes));
+    }
+
+    private void finish(List<PendingCommand<?>> batch) {
+        batch.forEach(PendingCommand::reply);
+        context.runOnContext(next -> turn());
+    }
+
+    private Future<Void> publish(ClusterState state) {
+        return publisher.publish((ContextInternal) context, state).onSuccess(acted -> {
+            waits.reached(publisher.image().version());
+            context.runOnContext(next -> turn());
+            requestUpkeep();
+        });
+    }
+}

@@ -1,0 +1,110 @@
+package io.millrace.metadata.runtime;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
+import io.millrace.common.TopicId;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Publishes metadata on this broker: lets each listener apply a new image in turn, then makes the image visible to
+ * readers. Owned by the controller's worker, except that any thread may read the image.
+ */
+final class ImagePublisher {
+    private static final Logger LOG = LoggerFactory.getLogger(ImagePublisher.class);
+
+    private final int nodeId;
+    private final List<ImageListener> listeners;
+    private final List<MetadataChange> cleared = new ArrayList<>();
+    /**
+     * The deleted topics in the previous state. Empty before the first state, since startup handles older deletions.
+     */
+    private Optional<Set<TopicId>> deletedBefore = Optional.empty();
+
+    private Future<Void> underWay = Future.succeededFuture();
+    private volatile ClusterImage image;
+
+    ImagePublisher(int nodeId, List<ImageListener> listeners, ClusterImage first) {
+        this.nodeId = nodeId;
+        this.listeners = new ArrayList<>(listeners);
+        this.image = first;
+    }
+
+    ClusterImage image() {
+        return image;
+    }
+
+    void add(ImageListener listener) {
+        listeners.add(listener);
+    }
+
+    boolean publishing() {
+        return !underWay.isComplete();
+    }
+
+    /** Completes when every listener has applied, or failed to apply, the last published image. */
+    Future<Void> settled() {
+        return underWay;
+    }
+
+    /** Returns the changes still to be committed to record that this broker has removed deleted topics. */
+    List<MetadataChange> cleared() {
+        return List.copyOf(cleared);
+    }
+
+    /** Records that these changes have been committed. */
+    void told(List<MetadataChange> committed) {
+        cleared.removeAll(committed);
+    }
+
+    /** Completes on the worker once this broker has applied the state. Listener failures are logged. */
+    Future<Void> publish(ContextInternal worker, ClusterState state) {
+        ClusterImage previous = image;
+        Future<Void> told = Future.succeededFuture();
+        for (ImageListener listener : listeners) {
+            told = told.transform(before -> {
+                Future<Void> own =
+                        listener.onImage(previous, state.image()); // Runs even if an earlier listener failed.
+                return before.failed() ? own.transform(done -> Future.failedFuture(before.cause())) : own;
+            });
+        }
+        Promise<Boolean> done = worker.promise();
+        told.onComplete(result -> {
+            if (result.failed()) {
+                LOG.error(
+                        "Metadata version {} is committed, but this broker failed to apply all of it",
+                        state.image().version(),
+                        result.cause());
+            }
+            done.complete(result.succeeded());
+        });
+        underWay = done.future().map(allActed -> {
+            image = state.image();
+            if (allActed) {
+                noteCleared(state);
+            }
+            deletedBefore = Optional.of(Set.copyOf(state.deletedTopics().keySet()));
+            return null;
+        });
+        return underWay;
+    }
+
+    /** Includes topics that were created and deleted between two images, and so never existed on this broker. */
+    private void noteCleared(ClusterState state) {
+        state.deletedTopics().forEach((id, holders) -> {
+            boolean heldHere = holders.isEmpty() || holders.contains(nodeId);
+            if (heldHere && deletedBefore.isPresent() && !deletedBefore.get().contains(id)) {
+                cleared.add(new DeletedTopicCleared(id, nodeId));
+            }
+        });
+    }
+}

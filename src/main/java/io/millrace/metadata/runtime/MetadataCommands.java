@@ -1,0 +1,26 @@
+package io.millrace.metadata.runtime;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+
+/**
+ * Port for submitting metadata commands to the controller. Callable from any thread; futures complete on the caller's
+ * context.
+ */
+public interface MetadataCommands {
+    /** A command to evaluate. It may be evaluated again if another commit intervenes. */
+    @FunctionalInterface
+    interface Command<R> {
+        Decision<R> decide(ClusterState state);
+    }
+
+    /**
+     * Evaluates a command and commits its changes.
+     *
+     * @return the result, once the changes are durable and applied on this broker; an error if they could not be made
+     *     durable, the queue is full, or the broker is shutting down
+     */
+    <R> Future<Outcome<R>> submit(Command<R> command);
+}

@@ -1,0 +1,164 @@
+package io.millrace.metadata.service;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.ImportedKafkaMetadata;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MinInsyncReplicas;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.TopicNames;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.AlterConfig;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigSource;
+import io.millrace.common.config.ConfigValue;
+import io.millrace.common.config.GroupOverrides;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.common.config.key.ConfigKey;
+import io.millrace.common.config.key.ConfigTable;
+import io.millrace.common.config.key.ConfigType;
+import io.millrace.common.config.key.ValueRule;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Describes and alters topic, group, per-broker and cluster-wide configs. Thread-safe because it has no mutable state.
+ */
+public final class ConfigService {
+    private static final ConfigKey MIRROR_LINK = ConfigKey.broker(
+                    MirrorLink.SETTING,
+                    ConfigType.STRING,
+                    "",
+                    ValueRule.any(),
+                    "The mirror link that replicates this topic from another cluster. Set only while the topic is"
+                            + " being mirrored.")
+            .unset();
+
+    private final MetadataCommands metadata;
+    private final Controller controller;
+    private final ClusterView cluster;
+    private final BrokerConfig startup;
+
+    /**
+     * Creates the service.
+     *
+     * @param startup this broker's static config
+     */
+    public ConfigService(MetadataCommands metadata, Controller controller, ClusterView cluster, BrokerConfig startup) {
+        this.metadata = metadata;
+        this.controller = controller;
+        this.cluster = cluster;
+        this.startup = startup;
+    }
+
+    /** Effective config of a topic in the current image. */
+    public TopicConfig effective(TopicRegistration topic) {
+        return EffectiveConfigs.ofTopic(EffectiveConfigs.ofBroker(startup, cluster.image()), topic);
+    }
+
+    /** Returns the effective topic configs that an uncommitted change would result in. */
+    public Function<TopicRegistration, TopicConfig> effectiveAfter(MetadataChange change) {
+        ClusterImage then = new ClusterState(cluster.image(), 0, Map.of(), 0, ImportedKafkaMetadata.NONE, 0, false)
+                .apply(List.of(change))
+                .image();
+        BrokerConfig broker = EffectiveConfigs.ofBroker(startup, then);
+        return topic -> EffectiveConfigs.ofTopic(broker, then.topic(topic.id()).orElse(topic));
+    }
+
+    /**
+     * Returns a fast lookup of the {@code min.insync.replicas} in {@link #effective(TopicRegistration)}. Frequent
+     * callers should keep it.
+     */
+    public MinInsyncReplicas minInsyncReplicas() {
+        return new MinInsyncReplicas(startup, cluster);
+    }
+
+    /** Effective config of this broker in the current image. */
+    public BrokerConfig effective() {
+        return EffectiveConfigs.ofBroker(startup, cluster.image());
+    }
+
+    public Outcome<List<ConfigValue>> describeTopic(String name) {
+        Optional<String> badName = TopicNames.complaint(name);
+        if (badName.isPresent()) {
+            return Outcome.refused(Reason.INVALID_TOPIC, badName.get());
+        }
+        return cluster.image()
+                .topic(name)
+                .<Outcome<List<ConfigValue>>>map(
+                        topic -> Outcome.done(Stream.concat(effective(topic).describe().stream(), mirrorLink(topic))
+                                .toList()))
+                .orElseGet(() ->
+                        Outcome.refused(Reason.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist."));
+    }
+
+    /** Marks a mirror topic as such. Reported as a default, so that tools that copy configs skip it. */
+    private Stream<ConfigValue> mirrorLink(TopicRegistration topic) {
+        return cluster.image().mirrors().sourceOf(topic.id()).stream()
+                .map(link -> new ConfigValue(MIRROR_LINK, Optional.of(link.name()), ConfigSource.DEFAULT, List.of()));
+    }
+
+    /** Returns the configs of a group, whether or not the group exists. */
+    public Outcome<List<ConfigValue>> describeGroup(String groupId) {
+        if (groupId.isEmpty()) {
+            return Outcome.refused(Reason.INVALID_REQUEST, "Default group configs are not supported. Specify a group.");
+        }
+        Map<String, String> overrides =
+                cluster.image().dynamicConfigs().groups().getOrDefault(groupId, Map.of());
+        return Outcome.done(GroupOverrides.of(effective(), overrides).describe());
+    }
+
+    /** Returns the configs of a client metrics subscription, whether or not it exists. */
+    public List<ConfigValue> describeClientMetrics(String subscription) {
+        Map<String, String> overrides =
+                cluster.image().dynamicConfigs().clientMetrics().getOrDefault(subscription, Map.of());
+        return effective().clientMetrics(overrides);
+    }
+
+    /**
+     * Returns all configs of this broker, plus those that clients expect of a Kafka broker. Other brokers must be
+     * queried directly.
+     */
+    public Outcome<List<ConfigValue>> describeBroker(int nodeId) {
+        if (nodeId != startup.nodeId()) {
+            return Outcome.refused(
+                    Reason.INVALID_REQUEST,
+                    "This is broker " + startup.nodeId() + ". Send the request for the configs of broker " + nodeId
+                            + " to that broker.");
+        }
+        BrokerConfig config = effective();
+        return Outcome.done(Stream.concat(config.describe().stream(), config.describeKafka().stream())
+                .toList());
+    }
+
+    /** Returns only the dynamic cluster-wide defaults. */
+    public List<ConfigValue> describeClusterDefaults() {
+        Map<String, String> defaults =
+                cluster.image().dynamicConfigs().brokers().getOrDefault(ClusterImage.CLUSTER_DEFAULT, Map.of());
+        return ConfigTable.BROKER.keys().stream()
+                .filter(key -> defaults.containsKey(key.name()))
+                .map(key -> {
+                    String value = defaults.getOrDefault(key.name(), "");
+                    ConfigSource source = ConfigSource.DYNAMIC_DEFAULT_BROKER;
+                    return new ConfigValue(
+                            key, Optional.of(value), source, List.of(new ConfigValue.Layer(key.name(), value, source)));
+                })
+                .toList();
+    }
+
+    /** Alters configs; one outcome for each command, in the same order. */
+    public Future<List<Outcome<MetadataChange>>> alter(List<AlterConfig> commands, boolean validateOnly) {
+        return metadata.submit(state -> controller.alterConfigs(state, commands, validateOnly))
+                .map(outcome -> TopicService.spread(outcome, commands.size()));
+    }
+}

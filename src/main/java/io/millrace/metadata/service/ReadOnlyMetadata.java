@@ -1,0 +1,39 @@
+package io.millrace.metadata.service;
+
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.server.ReadOnlyServices;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Read-only metadata access: commands that would change the metadata are rejected, and queries are served. Stateless
+ * and thread-safe.
+ */
+public final class ReadOnlyMetadata implements MetadataCommands {
+    private final MetadataCommands metadata;
+
+    public ReadOnlyMetadata(MetadataCommands metadata) {
+        this.metadata = metadata;
+    }
+
+    @Override
+    public <R> Future<Outcome<R>> submit(Command<R> command) {
+        Command<Optional<R>> harmless = state -> {
+            Decision<R> decision = command.decide(state);
+            return new Decision<>(
+                    List.of(), decision.changes().isEmpty() ? Optional.of(decision.reply()) : Optional.empty());
+        };
+        return metadata.submit(harmless).map(ReadOnlyMetadata::answer);
+    }
+
+    private static <R> Outcome<R> answer(Outcome<Optional<R>> outcome) {
+        if (outcome instanceof Outcome.Done<Optional<R>> done && done.value().isEmpty()) {
+            return Outcome.refused(Reason.POLICY_VIOLATION, ReadOnlyServices.SENTENCE);
+        }
+        return outcome.map(Optional::orElseThrow);
+    }
+}

@@ -1,0 +1,71 @@
+package io.millrace.metadata.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates missing topics for producers if {@code auto.create.topics.enable} allows it. Stateless and thread-safe. */
+public final class TopicAutoCreation {
+    private final ClusterView cluster;
+    private final TopicService topics;
+    private final ConfigService configs;
+
+    public TopicAutoCreation(ClusterView cluster, TopicService topics, ConfigService configs) {
+        this.cluster = cluster;
+        this.topics = topics;
+        this.configs = configs;
+    }
+
+    /**
+     * Returns the command that auto-creates a topic; empty if that is not allowed.
+     *
+     * <p>As in Kafka, this broker's configured partition count and replication factor take precedence over the
+     * controller's.
+     */
+    public static Optional<CreateTopic> creation(BrokerConfig own, String name) {
+        return own.autoCreateTopicsEnable()
+                ? Optional.of(new CreateTopic(
+                        name,
+                        own.explicit("num.partitions").orElse(CreateTopic.DEFAULT),
+                        own.explicit("default.replication.factor").orElse(CreateTopic.DEFAULT),
+                        Map.of(),
+                        List.of()))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns the named topic, creating it if necessary.
+     *
+     * @param mayCreate throws if the caller may not create the topic; not called if the topic exists
+     */
+    public Future<Outcome<TopicRegistration>> find(String name, Runnable mayCreate) {
+        Optional<TopicRegistration> known = cluster.image().topic(name);
+        if (known.isPresent()) {
+            return Future.succeededFuture(Outcome.done(known.get()));
+        }
+        mayCreate.run();
+        return creation(configs.effective(), name)
+                .map(command -> topics.create(List.of(command), false).map(outcomes -> made(name, outcomes.get(0))))
+                .orElseGet(() -> Future.succeededFuture(unknown(name)));
+    }
+
+    /** Another request may have created the topic first. */
+    private Outcome<TopicRegistration> made(String name, Outcome<TopicRegistration> outcome) {
+        boolean faster = outcome instanceof Outcome.Refused<TopicRegistration> refused
+                && refused.refusal().reason() == Reason.TOPIC_ALREADY_EXISTS;
+        return faster ? cluster.image().topic(name).map(Outcome::done).orElseGet(() -> unknown(name)) : outcome;
+    }
+
+    private static Outcome<TopicRegistration> unknown(String name) {
+        return Outcome.refused(
+                Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                "Topic '" + name + "' does not exist. Create it, or enable auto.create.topics.enable.");
+    }
+}

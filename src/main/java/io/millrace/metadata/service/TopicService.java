@@ -1,0 +1,69 @@
+package io.millrace.metadata.service;
+
+import io.millrace.metadata.MetadataChange.PartitionsAdded;
+import io.millrace.metadata.SoftDeletedTopic;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.AddPartitions;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.controller.CreateTopic;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.RestoreTopic;
+import io.millrace.metadata.controller.TopicSelector;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Creates and deletes topics and adds partitions. The topics of a request fail independently, and outcomes are in
+ * command order. Stateless and thread-safe.
+ */
+public final class TopicService {
+    private final MetadataCommands metadata;
+    private final Controller controller;
+
+    public TopicService(MetadataCommands metadata, Controller controller) {
+        this.metadata = metadata;
+        this.controller = controller;
+    }
+
+    /** Creates topics. A topic's creation completes when it can be produced to. */
+    public Future<List<Outcome<TopicRegistration>>> create(List<CreateTopic> topics, boolean validateOnly) {
+        return metadata.submit(state -> controller.createTopics(state, topics, validateOnly))
+                .map(outcome -> spread(outcome, topics.size()));
+    }
+
+    /** Deletes topics. Each outcome holds the deleted registration. */
+    public Future<List<Outcome<TopicRegistration>>> delete(List<TopicSelector> topics) {
+        return metadata.submit(state -> controller.deleteTopics(state, topics))
+                .map(outcome -> spread(outcome, topics.size()));
+    }
+
+    /** Returns the soft-deleted topics that can be restored from remote storage. */
+    public Future<Outcome<Collection<SoftDeletedTopic>>> deleted() {
+        return metadata.submit(
+                state -> new Decision<>(List.of(), state.shelved().values()));
+    }
+
+    /** Restores a deleted topic from remote storage. */
+    public Future<Outcome<TopicRegistration>> restore(RestoreTopic topic) {
+        return metadata.submit(state -> controller.restoreTopic(state, topic))
+                .map(outcome -> outcome.flatMap(done -> done));
+    }
+
+    /** Adds partitions after the existing ones. */
+    public Future<List<Outcome<PartitionsAdded>>> addPartitions(List<AddPartitions> topics, boolean validateOnly) {
+        return metadata.submit(state -> controller.addPartitions(state, topics, validateOnly))
+                .map(outcome -> spread(outcome, topics.size()));
+    }
+
+    /** Returns a command's per-item outcomes, or its overall error repeated for each item. */
+    static <T> List<Outcome<T>> spread(Outcome<List<Outcome<T>>> outcome, int count) {
+        return outcome instanceof Outcome.Done<List<Outcome<T>>> done
+                ? done.value()
+                : Collections.nCopies(
+                        count, new Outcome.Refused<>(((Outcome.Refused<List<Outcome<T>>>) outcome).refusal()));
+    }
+}

@@ -1,7 +1,0 @@
-package io.millrace.metrics;
-
-/** A source of metrics. Implementations must be thread-safe, because any event loop may call them. */
-@FunctionalInterface
-public interface MetricsSource {
-    void addTo(Exposition out);
-}

@@ -1,0 +1,13 @@
+package io.millrace.monitoring;
+
+import java.util.function.Supplier;
+
+/** The diagnostic views of this broker, other than its exported metrics. Immutable; its parts are thread-safe. */
+public record BrokerDiagnostics(
+        NodeTotals totals,
+        NodeHistory history,
+        LocalReplicas replicas,
+        LogTimes times,
+        KeyRanking keys,
+        PartitionInstances instances,
+        Supplier<QuorumStatus> quorum) {}

@@ -1,0 +1,180 @@
+package io.millrace.monitoring;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.RecordAmount;
+import io.millrace.common.SegmentDescription;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.common.metrics.Traffic.Counts;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Describes this broker's replicas for operators. Thread-safe because it reads state that partitions publish. */
+public final class LocalReplicas {
+    private final HostedPartitions directory;
+    private final BlockingPool coldReads;
+
+    /**
+     * Creates a view of the hosted partitions.
+     *
+     * @param coldReads the pool for file system calls
+     */
+    public LocalReplicas(HostedPartitions directory, BlockingPool coldReads) {
+        this.directory = directory;
+        this.coldReads = coldReads;
+    }
+
+    /**
+     * One replica. Immutable.
+     *
+     * @param serves whether it is the leader and serves clients
+     * @param traffic client traffic since this broker began hosting it
+     */
+    public record Replica(
+            int partition,
+            boolean serves,
+            long logStartOffset,
+            long logEndOffset,
+            long highWatermark,
+            long lastStableOffset,
+            long sizeBytes,
+            Path directory,
+            Counts traffic) {}
+
+    /**
+     * Returns the names of the partitions in a log directory that this broker leads and clients cannot write to.
+     *
+     * @param full whether the directory is full, so that partitions count even without a failed write
+     */
+    public List<String> unwritable(Path logDirectory, boolean full) {
+        return directory.all().stream()
+                .filter(hosted -> logDirectory.equals(hosted.log().directory().getParent()))
+                .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                .filter(hosted -> full || hosted.diskTrouble().isPresent())
+                .map(hosted -> hosted.topicPartition().toString())
+                .sorted()
+                .toList();
+    }
+
+    /** Returns a description and remedy for each known local corruption, by partition name. */
+    public SortedMap<String, String> damaged() {
+        SortedMap<String, String> found = new TreeMap<>();
+        for (HostedPartition hosted : directory.all()) {
+            hosted.log()
+                    .damage()
+                    .first()
+                    .ifPresent(logCorruption -> found.put(
+                            hosted.topicPartition().toString(),
+                            logCorruption.sentence() + ". " + logCorruption.advice()));
+        }
+        return found;
+    }
+
+    /** Returns the local replicas of a topic, by partition. */
+    public List<Replica> of(TopicRegistration topic) {
+        List<Replica> found = new ArrayList<>();
+        for (int partition = 0; partition < topic.partitions().size(); partition++) {
+            directory.find(topic.id(), partition).map(LocalReplicas::look).ifPresent(found::add);
+        }
+        return found;
+    }
+
+    private static Replica look(HostedPartition hosted) {
+        PartitionSnapshot snapshot = hosted.snapshot();
+        return new Replica(
+                hosted.topicPartition().partition(),
+                snapshot.closed().isEmpty(),
+                hosted.firstOffset(),
+                hosted.log().logEnd().offset(),
+                snapshot.highWatermark().offset(),
+                snapshot.lastStable().offset(),
+                hosted.log().sizeBytes(),
+                hosted.log().directory(),
+                hosted.traffic().counts());
+    }
+
+    /** Returns the amount of data in the topic's partitions that this broker leads. */
+    public RecordAmount held(TopicRegistration topic) {
+        return of(topic).stream()
+                .filter(Replica::serves)
+                .map(replica ->
+                        new RecordAmount(replica.highWatermark() - replica.logStartOffset(), replica.sizeBytes()))
+                .reduce(RecordAmount.NONE, RecordAmount::plus);
+    }
+
+    /** Returns how much of that data is only in remote storage. */
+    public RecordAmount onlyInStore(TopicRegistration topic) {
+        RecordAmount all = RecordAmount.NONE;
+        for (int partition = 0; partition < topic.partitions().size(); partition++) {
+            all = all.plus(directory
+                    .find(topic.id(), partition)
+                    .filter(hosted -> hosted.snapshot().closed().isEmpty())
+                    .flatMap(hosted -> hosted.tier().map(mark -> {
+                        long records = Math.max(0, hosted.log().logStartOffset() - hosted.firstOffset());
+                        return new RecordAmount(records, (long) ((double) mark.sizeBytes()
+                                * records
+                                / Math.max(1, mark.endOffset() - mark.startOffset())));
+                    }))
+                    .orElse(RecordAmount.NONE));
+        }
+        return all;
+    }
+
+    /** Returns the data that retention would delete with the proposed config but keeps with the current one. */
+    public Future<RecordAmount> expiring(TopicRegistration topic, TopicConfig now, TopicConfig then) {
+        return coldReads.run(() -> {
+            RecordAmount all = RecordAmount.NONE;
+            for (int partition = 0; partition < topic.partitions().size(); partition++) {
+                Optional<HostedPartition> led = directory
+                        .find(topic.id(), partition)
+                        .filter(hosted -> hosted.snapshot().closed().isEmpty());
+                if (led.isPresent()) {
+                    all = all.plus(expiring(led.get(), then).beyond(expiring(led.get(), now)));
+                }
+            }
+            return all;
+        });
+    }
+
+    private static RecordAmount expiring(HostedPartition hosted, TopicConfig config) {
+        try {
+            return hosted.log()
+                    .lookup()
+                    .expiring(config, hosted.snapshot().highWatermark().offset());
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(hosted.topicPartition() + ": failed to list segments", unreadable);
+        }
+    }
+
+    /** Returns the segments of a local replica, oldest first. */
+    public Future<Outcome<List<SegmentDescription>>> segments(TopicRegistration topic, int partition) {
+        Optional<HostedPartition> hosted = directory.find(topic.id(), partition);
+        if (hosted.isEmpty()) {
+            return Future.succeededFuture(Outcome.refused(
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    topic.name() + "-" + partition + " has no replica on this broker."));
+        }
+        return coldReads.run(() -> {
+            try {
+                return Outcome.done(hosted.get().log().lookup().segments());
+            } catch (IOException unreadable) {
+                return Outcome.refused(
+                        OperationError.Reason.STORAGE_ERROR,
+                        topic.name() + "-" + partition + ": failed to list segments in "
+                                + hosted.get().log().directory() + ": " + unreadable.getMessage());
+            }
+        });
+    }
+}

@@ -1,0 +1,34 @@
+package io.millrace.monitoring;
+
+import io.millrace.partition.PartitionVerticles;
+import java.util.List;
+
+/**
+ * Describes the verticle instances that own partitions, and their queues. Thread-safe because {@link
+ * PartitionVerticles} is.
+ */
+public final class PartitionInstances {
+    private final PartitionVerticles verticles;
+
+    public PartitionInstances(PartitionVerticles verticles) {
+        this.verticles = verticles;
+    }
+
+    /** How many partitions each instance has. */
+    public List<Integer> partitions() {
+        return verticles.partitionsOfOwners();
+    }
+
+    /** Returns how many partitions would change owner with {@code count} instances. */
+    public int movingAt(int count) {
+        return verticles.movingAt(count);
+    }
+
+    public int queuedCommands() {
+        return verticles.queuedCommands();
+    }
+
+    public long queuedBytes() {
+        return verticles.queuedBytes();
+    }
+}

@@ -1,0 +1,33 @@
+package io.millrace.monitoring;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * A record key as stored in a ranking. A long key is reduced to a prefix and a checksum of the whole key. Immutable by
+ * convention: the buffer's position and content are never changed.
+ *
+ * @param bytes the stored bytes; for a truncated key, the last four are the checksum
+ */
+public record RecordKey(ByteBuffer bytes, boolean cut) {
+    private static final int MAX_BYTES = 512;
+
+    /** Copies a key out of a view. */
+    static RecordKey of(ByteBuffer view) {
+        int length = view.remaining();
+        if (length <= MAX_BYTES) {
+            return new RecordKey(
+                    ByteBuffer.allocate(length).put(view.duplicate()).flip(), false);
+        }
+        CRC32C checksum = new CRC32C();
+        checksum.update(view.duplicate());
+        ByteBuffer kept = ByteBuffer.allocate(MAX_BYTES);
+        kept.put(view.duplicate().limit(view.position() + MAX_BYTES - Integer.BYTES));
+        return new RecordKey(kept.putInt((int) checksum.getValue()).flip(), true);
+    }
+
+    /** Returns the stored key bytes, without the checksum. */
+    public ByteBuffer prefix() {
+        return cut ? bytes.slice(0, bytes.limit() - Integer.BYTES) : bytes.duplicate();
+    }
+}

@@ -1,0 +1,44 @@
+package io.millrace.monitoring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+/**
+ * A ring buffer of a broker's latest samples. Thread-safe for one writer and any number of readers because slots are
+ * published individually; a reader that the writer overtakes misses the oldest sample.
+ */
+public final class SampleRing {
+    private final AtomicReferenceArray<NodeSample> places;
+    private final long intervalMs;
+    private volatile long written;
+
+    public SampleRing(int capacity, long intervalMs) {
+        this.places = new AtomicReferenceArray<>(capacity);
+        this.intervalMs = intervalMs;
+    }
+
+    public long intervalMs() {
+        return intervalMs;
+    }
+
+    /** Adds a sample, overwriting the oldest one if the ring is full. */
+    public void add(NodeSample sample) {
+        long number = written;
+        places.set((int) (number % places.length()), sample);
+        written = number + 1;
+    }
+
+    /** Returns all samples, oldest first. */
+    public List<NodeSample> all() {
+        long end = written;
+        List<NodeSample> found = new ArrayList<>();
+        for (long number = Math.max(0, end - places.length()); number < end; number++) {
+            NodeSample sample = places.get((int) (number % places.length()));
+            if (found.isEmpty() || sample.timeMs() > found.get(found.size() - 1).timeMs()) {
+                found.add(sample);
+            }
+        }
+        return found;
+    }
+}

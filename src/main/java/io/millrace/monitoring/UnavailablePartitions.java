@@ -1,0 +1,55 @@
+package io.millrace.monitoring;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.monitor.GroupSummary;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/** Partitions without a leader that this broker can reach. Their end offsets are unknown, and so is any lag in them. Immutable. */
+public final class UnavailablePartitions {
+    public static final UnavailablePartitions NONE = new UnavailablePartitions(Map.of());
+
+    private final Map<String, BitSet> byTopic;
+
+    private UnavailablePartitions(Map<String, BitSet> byTopic) {
+        this.byTopic = byTopic;
+    }
+
+    public static UnavailablePartitions of(ClusterImage image, QuorumStatus quorum) {
+        Map<String, BitSet> byTopic = new HashMap<>();
+        for (TopicRegistration topic : image.topicsByName().values()) {
+            for (PartitionRegistration partition : topic.partitions()) {
+                if (!partition.hasLeader() || quorum.unreachable().contains(partition.leader())) {
+                    byTopic.computeIfAbsent(topic.name(), unused -> new BitSet())
+                            .set(partition.partition());
+                }
+            }
+        }
+        return new UnavailablePartitions(byTopic);
+    }
+
+    public boolean hasAnyOf(String topic) {
+        return byTopic.containsKey(topic);
+    }
+
+    boolean has(TopicPartition partition) {
+        BitSet partitions = byTopic.get(partition.topic());
+        return partitions != null && partitions.get(partition.partition());
+    }
+
+    /** Whether the total lag of a group in some topics is unknown. */
+    public boolean affect(GroupSummary group, Predicate<String> topics) {
+        return group.topics()
+                .anyMatch(each -> each.committed().isPresent() && affect(each) && topics.test(each.topic()));
+    }
+
+    /** A leader that is reachable can still fail to respond, for example when its disk hangs. */
+    boolean affect(GroupSummary.OfTopic topic) {
+        return !topic.lagKnown() || hasAnyOf(topic.topic());
+    }
+}

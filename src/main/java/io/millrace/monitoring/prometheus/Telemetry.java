@@ -1,0 +1,81 @@
+package io.millrace.monitoring.prometheus;
+
+import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.millrace.common.metrics.MetricsSource;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxBuilder;
+import io.vertx.core.VertxOptions;
+import io.vertx.micrometer.Label;
+import io.vertx.micrometer.MetricsDomain;
+import io.vertx.micrometer.MicrometerMetricsFactory;
+import io.vertx.micrometer.MicrometerMetricsOptions;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Micrometer registry of one broker. Thread-safe because the registry is.
+ *
+ * <p>Vert.x reports metrics for HTTP, the event bus, worker pools and verticles. Its socket metrics are disabled,
+ * because they would add overhead to every read and write of the Kafka connections, which have their own metrics. No
+ * label value is controlled by a client.
+ */
+public final class Telemetry {
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    /** Listens to the JVM's garbage collectors until closed. Created late because it is slow to initialize. */
+    private final AtomicReference<@Nullable JvmGcMetrics> collections = new AtomicReference<>();
+
+    /** Returns a builder for a Vert.x instance that reports to this registry. */
+    public VertxBuilder vertx(VertxOptions options) {
+        MicrometerMetricsOptions metrics = new MicrometerMetricsOptions()
+                .setEnabled(true)
+                .setRegistryName(
+                        UUID.randomUUID().toString()) // Otherwise brokers in one process would share a registry.
+                .addDisabledMetricsCategory(MetricsDomain.NET_SERVER)
+                .addDisabledMetricsCategory(MetricsDomain.NET_CLIENT)
+                .addDisabledMetricsCategory(MetricsDomain.DATAGRAM_SOCKET)
+                .setLabels(
+                        EnumSet.of(Label.HTTP_CODE, Label.POOL_TYPE, Label.POOL_NAME, Label.CLASS_NAME, Label.EB_SIDE));
+        return Vertx.builder()
+                .with(options.setMetricsOptions(metrics))
+                .withMetrics(new MicrometerMetricsFactory(registry));
+    }
+
+    /** Registers the JVM and broker metrics. Call once, when the broker is ready. */
+    public void bind(List<MetricsSource> sources) {
+        JvmGcMetrics listening = new JvmGcMetrics();
+        collections.set(listening);
+        List.of(
+                        new JvmMemoryMetrics(),
+                        new JvmThreadMetrics(),
+                        new ClassLoaderMetrics(),
+                        new ProcessorMetrics(),
+                        new FileDescriptorMetrics(),
+                        listening)
+                .forEach(binder -> binder.bindTo(registry));
+        registry.getPrometheusRegistry().register(new MetricsCollector(sources));
+    }
+
+    /** Returns all metrics in a Prometheus exposition format. */
+    public String scrape(String accept) {
+        return registry.scrape(accept);
+    }
+
+    /** Releases the resources held by the JVM metrics. */
+    public void close() {
+        JvmGcMetrics listening = collections.getAndSet(null);
+        if (listening != null) {
+            listening.close();
+        }
+        registry.close();
+    }
+}

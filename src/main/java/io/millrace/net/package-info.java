@@ -1,8 +1,0 @@
-/**
- * The network layer: the Kafka server verticle, connections, response ordering and zero-copy writes. May depend on api,
- * protocol and config.
- */
-@NullMarked
-package io.millrace.net;
-
-import org.jspecify.annotations.NullMarked;

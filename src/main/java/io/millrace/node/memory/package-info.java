@@ -1,8 +1,0 @@
-/**
- * Monitors the broker's heap: warns as it fills, and exits a process that is stuck in garbage collection. May use
- * common, http and metrics.
- */
-@NullMarked
-package io.millrace.node.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package io.millrace.partition.disk;
+
+import io.millrace.common.TopicId;
+import io.millrace.partition.HostedPartition;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * The disks that are low on space, as of the last check by {@link DiskSpaceMonitor}. Thread-safe because the view is replaced
+ * atomically. While no disk is low, a query costs one comparison.
+ */
+public final class LowDiskSpaceState {
+    private volatile View view = View.AMPLE;
+    private final LongAdder refused = new LongAdder();
+
+    /** A partition, identified by topic ID. */
+    record Place(TopicId topicId, int partition) {}
+
+    /**
+     * The disks that are low on space. Immutable.
+     *
+     * @param here local disks, by log directory
+     * @param atFollowers the partitions led by this broker that have an in-sync follower low on space
+     */
+    private record View(Map<Path, DiskHeadroom> here, Map<Place, DiskHeadroom> atFollowers) {
+        private static final View AMPLE = new View(Map.of(), Map.of());
+    }
+
+    void show(Map<Path, DiskHeadroom> here, Map<Place, DiskHeadroom> atFollowers) {
+        view = here.isEmpty() && atFollowers.isEmpty()
+                ? View.AMPLE
+                : new View(Map.copyOf(here), Map.copyOf(atFollowers));
+    }
+
+    /** Returns whether any disk is low on space. If not, callers can skip the per-partition checks. */
+    @SuppressWarnings(
+            "ReferenceEquality") // The view without low disks is a singleton, and this runs for every produce request.
+    public boolean isScarce() {
+        return view != View.AMPLE;
+    }
+
+    /** Returns the lowest free space for a partition, locally or on an in-sync follower; empty if none is low. */
+    public Optional<DiskHeadroom> of(HostedPartition partition) {
+        View now = view;
+        DiskHeadroom here = now.here().get(partition.log().directory().getParent());
+        DiskHeadroom away = now.atFollowers()
+                .get(new Place(partition.topicId(), partition.topicPartition().partition()));
+        if (here == null || away == null) {
+            return Optional.ofNullable(here == null ? away : here);
+        }
+        return Optional.of(away.pauseMs() > here.pauseMs() ? away : here);
+    }
+
+    /** Returns the free space of a local log directory; empty if it is not low. */
+    public Optional<DiskHeadroom> of(Path logDirectory) {
+        return Optional.ofNullable(view.here().get(logDirectory));
+    }
+
+    /** Counts an append that was rejected to preserve free disk space. */
+    public void countRefused() {
+        refused.increment();
+    }
+
+    long refusedAppends() {
+        return refused.sum();
+    }
+}

@@ -1,0 +1,230 @@
+package io.millrace.partition.replica;
+
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.IsrOutcome;
+import io.millrace.metadata.controller.IsrProposal;
+import io.millrace.common.Invariants;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicId;
+import io.millrace.common.text.Amounts;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A partition leader's state in one leader epoch: which appends to admit, the high watermark, and the ISR.
+ *
+ * <p>Owned by the partition's context. Each leader epoch has its own instance, so the epoch and its start offset never
+ * change. Progress is measured in <em>acknowledged</em> end offsets: flushed offsets if the topic requires a flush
+ * before acknowledging, written offsets otherwise. The caller chooses which, and this class only compares them. Times
+ * are monotonic milliseconds from the caller's clock.
+ */
+public final class LeaderState {
+    /** The values of {@code acks}: none, the leader only, or the full ISR. */
+    public static final short ACKS_NONE = 0;
+
+    public static final short ACKS_LEADER = 1;
+    public static final short ACKS_ALL = -1;
+
+    private final long epochStartOffset;
+    private final HighWatermark highWatermark;
+    private final InSyncReplicas inSync;
+    private long acknowledgedEnd;
+    private long logEnd;
+
+    /** The next leader must not have records before this offset. */
+    private long deletedBefore;
+
+    /**
+     * Starts a leader epoch.
+     *
+     * @param registration the leader (this broker), leader epoch, replicas and ISR
+     * @param highWatermark the last known high watermark; the log start offset if unknown
+     * @param epochStartOffset the log end offset when the epoch started
+     */
+    public LeaderState(
+            TopicId topicId,
+            PartitionRegistration registration,
+            long highWatermark,
+            long epochStartOffset,
+            long nowMs) {
+        Invariants.check(
+                highWatermark <= epochStartOffset,
+                "high watermark %d above log end %d",
+                highWatermark,
+                epochStartOffset);
+        this.epochStartOffset = epochStartOffset;
+        this.highWatermark = new HighWatermark(highWatermark);
+        this.inSync = new InSyncReplicas(topicId, registration, nowMs);
+        this.acknowledgedEnd = highWatermark;
+        this.logEnd = epochStartOffset;
+    }
+
+    public int leaderEpoch() {
+        return inSync.registration().leaderEpoch();
+    }
+
+    /** Returns the latest committed registration known in this leader epoch. */
+    public PartitionRegistration registration() {
+        return inSync.registration();
+    }
+
+    /** Returns the first offset of this leader epoch. Records below it were written by earlier leaders. */
+    public long epochStartOffset() {
+        return epochStartOffset;
+    }
+
+    public long highWatermark() {
+        return highWatermark.offset();
+    }
+
+    /** Returns whether this is a valid {@code acks} value. */
+    public static boolean validAcks(short acks) {
+        return acks == ACKS_ALL || acks == ACKS_LEADER || acks == ACKS_NONE;
+    }
+
+    /** Rejects an append before it is written if it could never be acknowledged. */
+    public Optional<OperationError> admit(short acks, int minInSyncReplicas) {
+        int required = registration().requiredInSync(minInSyncReplicas);
+        if (acks != ACKS_ALL || inSync.count() >= required) {
+            return Optional.empty();
+        }
+        return Optional.of(new OperationError(
+                OperationError.Reason.NOT_ENOUGH_REPLICAS,
+                "acks=all requires " + required + " in-sync replicas (min.insync.replicas), but the ISR has "
+                        + inSync.count() + "; start more replicas or lower min.insync.replicas"));
+    }
+
+    /**
+     * Rejects the acknowledgement of records that were appended with enough in-sync replicas, but committed by too few.
+     */
+    public Optional<OperationError> admitAcknowledgement(int minInSyncReplicas) {
+        int required = registration().requiredInSync(minInSyncReplicas);
+        if (inSync.count() >= required) {
+            return Optional.empty();
+        }
+        return Optional.of(new OperationError(
+                OperationError.Reason.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                "the records were written, but the ISR has shrunk to " + Amounts.count(inSync.count(), "replica")
+                        + " and min.insync.replicas is " + required
+                        + "; the records are lost if those replicas fail, so retry the request"));
+    }
+
+    /**
+     * Records the progress of the leader's own log.
+     *
+     * @return true if the high watermark advanced
+     */
+    public boolean onLocalProgress(long acknowledgedEnd, long logEnd, long nowMs) {
+        Invariants.check(acknowledgedEnd <= logEnd, "acknowledged end %d is above log end %d", acknowledgedEnd, logEnd);
+        if (logEnd > this.logEnd) {
+            inSync.onLeaderAppend(this.logEnd, nowMs);
+        }
+        this.acknowledgedEnd = acknowledgedEnd;
+        this.logEnd = logEnd;
+        return advance(nowMs);
+    }
+
+    /**
+     * Records that a follower in this leader epoch has everything before {@code acknowledged}. The caller has verified
+     * that the follower's log does not diverge.
+     *
+     * @param brokerEpoch the follower's broker epoch
+     * @return true if the high watermark advanced
+     */
+    public boolean onFollowerFetch(int followerId, long brokerEpoch, long acknowledged, long nowMs) {
+        Optional<FollowerProgress> follower = inSync.find(followerId);
+        return follower.isPresent()
+                && follower.get().onFetch(brokerEpoch, Math.min(acknowledged, logEnd), logEnd, nowMs)
+                && advance(nowMs);
+    }
+
+    /**
+     * Records a follower's durable log start offset, after its fetch has been recorded. It is -1 if the follower's
+     * version does not report one.
+     */
+    public void onFollowerLogStart(int followerId, long brokerEpoch, long logStart) {
+        inSync.find(followerId).ifPresent(follower -> follower.onLogStart(brokerEpoch, logStart));
+    }
+
+    /**
+     * Records that everything before {@code offset} was deleted. A replica that still has those records can no longer
+     * join the ISR.
+     */
+    public void onDeleted(long offset) {
+        deletedBefore = Math.max(deletedBefore, offset);
+    }
+
+    /**
+     * Returns the lowest log start offset among the replicas that could become leader. Followers whose version does not
+     * report one are ignored.
+     *
+     * @param logStart the leader's durable log start offset
+     */
+    public long lowWatermark(long logStart) {
+        return inSync.lowestStart(logStart);
+    }
+
+    /** Returns the followers that could become leader in a clean election. */
+    public List<Integer> possibleSuccessors() {
+        return inSync.counted();
+    }
+
+    /** Returns the offset below which all replicas, including out-of-sync ones, have every record. */
+    public long heldByAll() {
+        return inSync.lowestEndOfAll(acknowledgedEnd);
+    }
+
+    /**
+     * Stops waiting for a follower whose broker is down, unless it is in the ISR. Returns whether the high watermark
+     * advanced.
+     */
+    public boolean onFollowerLost(int followerId, long nowMs) {
+        inSync.find(followerId).ifPresent(FollowerProgress::lose);
+        return advance(nowMs);
+    }
+
+    /** Advances the clock, which may end the wait for a follower that was about to join the ISR. */
+    public boolean onTime(long nowMs) {
+        return advance(nowMs);
+    }
+
+    /** Returns the ISR change to propose now, if any. Its outcome must be reported to {@link #onOutcome}. */
+    public Optional<IsrProposal> propose(long nowMs, long lagMaxMs) {
+        long joinOffset = Math.max(highWatermark.offset(), epochStartOffset);
+        return inSync.propose(logEnd, joinOffset, deletedBefore, nowMs, lagMaxMs);
+    }
+
+    /**
+     * Handles the outcome of a proposal from this leader epoch, which a newer registration may have superseded.
+     *
+     * @param outcome empty if unknown
+     * @return true if the high watermark advanced
+     */
+    public boolean onOutcome(IsrProposal proposal, Optional<IsrOutcome> outcome, long nowMs) {
+        if (outcome.isEmpty()) {
+            inSync.onUnknown(proposal, nowMs);
+            return false;
+        }
+        if (outcome.get() instanceof IsrOutcome.Accepted accepted) {
+            return adopt(accepted.registration(), nowMs);
+        }
+        if (outcome.get() instanceof IsrOutcome.Stale stale && inSync.adopt(stale.current(), logEnd)) {
+            return advance(nowMs);
+        }
+        inSync.onRefused(proposal, nowMs);
+        return advance(nowMs);
+    }
+
+    /**
+     * Applies a newer registration from the same leader epoch, with different replicas or a different ISR.
+     *
+     * @return true if the high watermark advanced
+     */
+    public boolean adopt(PartitionRegistration registration, long nowMs) {
+        return inSync.adopt(registration, logEnd) && advance(nowMs);
+    }
+
+    private boolean advance(long nowMs) {
+        return highWatermark.advance(inSync.lowestEnd(acknowledgedEnd, nowMs), logEnd);
+    }
+}

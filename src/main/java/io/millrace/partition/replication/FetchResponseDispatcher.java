@@ -1,0 +1,169 @@
+package io.millrace.partition.replication;
+
+import io.millrace.common.Outcome;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.replication.FollowedPartition.State;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Dispatches a leader's fetch responses to the partition owners, and schedules each partition's next fetch.
+ *
+ * <p>Owned by the fetching context. The caller must limit the bytes it fetches based on {@link #unappliedBytes}.
+ */
+final class FetchResponseDispatcher {
+    private static final Logger log = LoggerFactory.getLogger(FetchResponseDispatcher.class);
+
+    /** The backoff after fetching from a broker that is not yet, or no longer, the leader. */
+    private static final long NOT_LEADING_REST_MS = 20;
+
+    /** The maximum wait for a flush before fetching the next records anyway. */
+    private static final long FLUSH_WAIT_MS = 20;
+
+    /** The backoff after the local log failed to append the fetched records. */
+    private static final long FAILED_REST_MS = 250;
+
+    private final int leaderId;
+    private final int nodeId;
+    private final Vertx vertx;
+    private final Context context;
+    private final FollowedPartitions partitions;
+    private final ReplicationThrottle throttle;
+    private final Runnable onNews;
+    private int unappliedBytes;
+
+    /**
+     * Creates a dispatcher with nothing pending.
+     *
+     * @param onNews called when there is an update to send to the leader
+     */
+    FetchResponseDispatcher(
+            int leaderId,
+            int nodeId,
+            Vertx vertx,
+            Context context,
+            FollowedPartitions partitions,
+            ReplicationThrottle throttle,
+            Runnable onNews) {
+        this.leaderId = leaderId;
+        this.nodeId = nodeId;
+        this.vertx = vertx;
+        this.context = context;
+        this.partitions = partitions;
+        this.throttle = throttle;
+        this.onNews = onNews;
+    }
+
+    /** Returns the record bytes that partition owners have yet to apply. */
+    int unappliedBytes() {
+        return unappliedBytes;
+    }
+
+    /** Passes a response to its partition's owner, retaining {@code message} until the response is applied. */
+    void apply(PartitionFetchResponse answer, ReceivedMessage message) {
+        FollowedPartition partition = partitions.find(answer.key());
+        if (partition == null) {
+            return;
+        }
+        if (answer.answer().isEmpty()) {
+            if (partition.state() == State.STANDING) {
+                rest(partition, State.RESTING, NOT_LEADING_REST_MS);
+            }
+            return;
+        }
+        LeaderFetchResult said = answer.answer().get();
+        partition
+                .hosted()
+                .log()
+                .noteHeldByAll(
+                        answer.heldByAll() == PartitionFetchResponse.NOT_SAID ? Long.MAX_VALUE : answer.heldByAll());
+        if (!answer.endsWait()) {
+            // The owner only has to publish the new high watermark.
+            partition.hosted().follow(context, said);
+        } else if (partition.awaits(said)) {
+            partition.become(State.APPLYING);
+            int sizeBytes = said.sizeBytes();
+            unappliedBytes += sizeBytes;
+            message.hold();
+            partition.hosted().follow(context, said).onComplete(done -> {
+                message.release();
+                onApplied(partition, sizeBytes, done);
+            });
+        }
+    }
+
+    private void onApplied(FollowedPartition partition, int sizeBytes, AsyncResult<Outcome<Boolean>> done) {
+        unappliedBytes -= sizeBytes;
+        if (done.succeeded() && done.result() instanceof Outcome.Done<Boolean> applied) {
+            if (partition.failing(false)) {
+                log.info(
+                        "{}: resumed replication from broker {}",
+                        partition.hosted().topicPartition(),
+                        leaderId);
+            }
+            next(partition, applied.value(), sizeBytes);
+        } else {
+            String why = done.succeeded()
+                    ? ((Outcome.Refused<Boolean>) done.result()).refusal().message()
+                    : String.valueOf(done.cause());
+            if (partition.failing(true)) {
+                log.warn(
+                        "{}: failed to replicate from broker {}, retrying every {} ms: {}",
+                        partition.hosted().topicPartition(),
+                        leaderId,
+                        FAILED_REST_MS,
+                        why);
+            }
+            rest(partition, State.RESTING, FAILED_REST_MS);
+        }
+        onNews.run();
+    }
+
+    /**
+     * Schedules the next fetch. A large response suggests a backlog, so the next fetch is sent immediately and overlaps
+     * the flush. After a small response, it is sent together with the acknowledgement. If the response did not apply,
+     * the fetch position has changed, or will once the owner publishes it.
+     */
+    private void next(FollowedPartition partition, boolean applied, int sizeBytes) {
+        boolean flushing = partition.hosted().followerPosition().flushing();
+        throttle.copied(partition.hosted(), nodeId, sizeBytes);
+        if (!applied) {
+            rest(partition, State.RESTING, NOT_LEADING_REST_MS);
+            partitions.tellIfNew(partition);
+        } else if (throttle.holds(partition.hosted(), nodeId)) {
+            holdBack(partition);
+        } else if (flushing && sizeBytes < ReplicaFetcher.CHUNK_BYTES / 2) {
+            rest(partition, State.FLUSHING, FLUSH_WAIT_MS);
+        } else {
+            partitions.want(partition);
+        }
+    }
+
+    private void holdBack(FollowedPartition partition) {
+        partition.become(State.HELD);
+        vertx.setTimer(ReplicationThrottle.LOOK_AGAIN_MS, ignored -> {
+            if (partition.state() != State.HELD) {
+                return;
+            }
+            if (throttle.holds(partition.hosted(), nodeId)) {
+                holdBack(partition);
+            } else {
+                partitions.want(partition);
+                onNews.run();
+            }
+        });
+    }
+
+    private void rest(FollowedPartition partition, State how, long restMs) {
+        partition.become(how);
+        vertx.setTimer(restMs, ignored -> {
+            if (partition.state() == how) {
+                partitions.want(partition);
+                onNews.run();
+            }
+        });
+    }
+}

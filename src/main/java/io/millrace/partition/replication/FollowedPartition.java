@@ -1,0 +1,122 @@
+package io.millrace.partition.replication;
+
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.role.FollowerPosition;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.replication.PartitionFetch.PartitionKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The follower's state for one partition in a fetch session.
+ *
+ * <pre>
+ *   WANTED ──sent to the leader──► STANDING ──response──► APPLYING ──applied──► WANTED
+ *      ▲                              │                       ├─few bytes──► FLUSHING ──flushed──► WANTED
+ *      │                              │                       ├─throttled──► HELD ──timer──► WANTED
+ *      │                              │                       └─failed──► RESTING ──timer──► WANTED
+ *      └────────position changed──────┘                                  (or position changed)
+ * </pre>
+ *
+ * <p>Owned by the fetching context. Invariant: at most one response is being applied at a time.
+ */
+final class FollowedPartition {
+    /** The fetch state of the partition. */
+    enum State {
+        /** The fetch position must be sent to the leader. */
+        WANTED,
+        /** The fetch is parked at the leader, which responds when it has more data. */
+        STANDING,
+        /** The partition's owner is applying a response. */
+        APPLYING,
+        /** Applied. The next fetch waits for the flush, so that it can carry the acknowledgement. */
+        FLUSHING,
+        /** Applied. The next fetch waits for the throttle, or for a new leader epoch. */
+        HELD,
+        /** Backing off after an error. */
+        RESTING
+    }
+
+    private final PartitionKey key;
+    private final HostedPartition hosted;
+    private State state = State.WANTED;
+    private @Nullable PartitionFetch told;
+
+    /** Whether the current failure has been logged, to suppress repeats. */
+    private boolean failing;
+
+    FollowedPartition(PartitionKey key, HostedPartition hosted) {
+        this.key = key;
+        this.hosted = hosted;
+    }
+
+    PartitionKey key() {
+        return key;
+    }
+
+    HostedPartition hosted() {
+        return hosted;
+    }
+
+    State state() {
+        return state;
+    }
+
+    void become(State next) {
+        state = next;
+    }
+
+    /**
+     * Returns the current position and records it as sent. If it differs from that of the parked fetch, because a new
+     * leader epoch started while an acknowledgement was queued, the fetch is parked at the new position.
+     */
+    PartitionFetch tell() {
+        FollowerPosition now = hosted.followerPosition();
+        if (state == State.STANDING && told != null && !now.point().equals(told.point())) {
+            state = State.WANTED;
+        }
+        PartitionFetch telling = PartitionFetch.at(key, now, state == State.WANTED);
+        told = telling;
+        if (state == State.WANTED) {
+            state = State.STANDING;
+        }
+        return telling;
+    }
+
+    /**
+     * Checks the position that the owner has published.
+     *
+     * @return whether an update should be sent to the leader now
+     */
+    boolean hasNews() {
+        PartitionFetch before = told;
+        if (state == State.WANTED) {
+            return true;
+        }
+        if (state == State.APPLYING || before == null) {
+            return false;
+        }
+        FollowerPosition now = hosted.followerPosition();
+        boolean sameTerm = now.point().leaderEpoch() == before.leaderEpoch();
+        if (sameTerm && (state == State.HELD || (state == State.FLUSHING && now.flushing()))) {
+            return false;
+        }
+        if (!now.point().equals(before.point())) {
+            state = State.WANTED; // Also ends a backoff: a new epoch or end offset may succeed immediately.
+            return true;
+        }
+        return state == State.STANDING
+                && (now.acknowledgedEnd() > before.acknowledgedEnd() || now.logStart() > before.logStart());
+    }
+
+    /** Returns whether a response matches the last position sent, and so must be applied. */
+    boolean awaits(LeaderFetchResult answer) {
+        return state == State.STANDING && told != null && told.point().equals(answer.point());
+    }
+
+    /** Sets the failure flag, and returns whether it changed. */
+    boolean failing(boolean now) {
+        boolean changed = failing != now;
+        failing = now;
+        return changed;
+    }
+}

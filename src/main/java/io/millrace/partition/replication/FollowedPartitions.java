@@ -1,0 +1,100 @@
+package io.millrace.partition.replication;
+
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.replication.FollowedPartition.State;
+import io.millrace.partition.replication.PartitionFetch.PartitionKey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The partitions of one fetch session, and their pending updates for the leader. Owned by the fetching context.
+ *
+ * <p>Invariant: every pending update is for a partition that is in the session or was removed from it.
+ */
+final class FollowedPartitions {
+    private final Map<PartitionKey, FollowedPartition> partitions = new HashMap<>();
+
+    /** The partitions whose position must be sent to the leader, in FIFO order. */
+    private final Map<PartitionKey, FollowedPartition> untold = new LinkedHashMap<>();
+
+    private final List<PartitionKey> ended = new ArrayList<>();
+
+    /** Adds a partition, or rechecks the position of one already in the session. */
+    void update(PartitionKey key, HostedPartition hosted) {
+        FollowedPartition known = partitions.get(key);
+        if (known == null || known.hosted() != hosted) {
+            known = new FollowedPartition(key, hosted);
+            partitions.put(key, known);
+        }
+        ended.remove(key);
+        tellIfNew(known);
+    }
+
+    void remove(PartitionKey key) {
+        if (partitions.remove(key) != null) {
+            untold.remove(key);
+            ended.add(key);
+        }
+    }
+
+    @Nullable
+    FollowedPartition find(PartitionKey key) {
+        return partitions.get(key);
+    }
+
+    private boolean holds(FollowedPartition partition) {
+        return partitions.get(partition.key()) == partition;
+    }
+
+    // ---- updates for the leader
+
+    void tellIfNew(FollowedPartition partition) {
+        if (holds(partition) && partition.hasNews()) {
+            untold.put(partition.key(), partition);
+        }
+    }
+
+    void want(FollowedPartition partition) {
+        if (holds(partition)) {
+            partition.become(State.WANTED);
+            untold.put(partition.key(), partition);
+        }
+    }
+
+    /** Queues all positions to be sent again, because the leader has lost the session. */
+    void tellAgain() {
+        ended.clear();
+        for (FollowedPartition partition : partitions.values()) {
+            if (partition.state() == State.STANDING) {
+                want(partition);
+            }
+        }
+    }
+
+    boolean hasNews() {
+        return !untold.isEmpty() || !ended.isEmpty();
+    }
+
+    /** Returns whether any fetch is parked at the leader, which could then respond without a further update. */
+    boolean anyStanding() {
+        return partitions.values().stream().anyMatch(partition -> partition.state() == State.STANDING);
+    }
+
+    /** Dequeues the next updates for the leader: all removed partitions and up to {@code max} positions. */
+    List<PartitionFetch> takeNews(int max) {
+        List<PartitionFetch> fetches = new ArrayList<>(Math.min(untold.size() + ended.size(), max));
+        ended.forEach(key -> fetches.add(PartitionFetch.end(key)));
+        ended.clear();
+        Iterator<FollowedPartition> next = untold.values().iterator();
+        while (next.hasNext() && fetches.size() < max) {
+            fetches.add(next.next().tell());
+            next.remove();
+        }
+        return fetches;
+    }
+}

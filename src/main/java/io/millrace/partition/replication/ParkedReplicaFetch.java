@@ -1,0 +1,192 @@
+package io.millrace.partition.replication;
+
+import io.millrace.common.EpochEnd;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.waiting.FetchWaiter;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.vertx.core.Context;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * A follower's fetch for one partition, parked at the leader until it can be completed.
+ *
+ * <p>Owned by the session's context. The calls made by partition owners are thread-safe, because they only claim its
+ * single wake-up.
+ */
+final class ParkedReplicaFetch implements FetchWaiter {
+    private final HostedPartition hosted;
+    private final Context context;
+    private final Consumer<ParkedReplicaFetch> onReady;
+    private final AtomicBoolean waiting = new AtomicBoolean();
+
+    /** Volatile because the partition owners' contexts read the follower's progress from it. */
+    private volatile PartitionFetch fetch;
+
+    /** The high watermark last sent to the follower. */
+    private long toldHighWatermark;
+
+    /**
+     * The log start offset last sent to the follower. No update is needed while nothing has been deleted from the log's
+     * start.
+     */
+    private long toldLogStart;
+
+    /** Whether the follower is waiting for more than an offset update. */
+    private boolean standing;
+
+    /** Whether the leader has recorded the follower's latest acknowledgement. */
+    private boolean counted;
+
+    ParkedReplicaFetch(
+            HostedPartition hosted, PartitionFetch fetch, Context context, Consumer<ParkedReplicaFetch> onReady) {
+        this.hosted = hosted;
+        this.fetch = fetch;
+        this.context = context;
+        this.onReady = onReady;
+    }
+
+    HostedPartition hosted() {
+        return hosted;
+    }
+
+    PartitionFetch fetch() {
+        return fetch;
+    }
+
+    boolean standing() {
+        return standing;
+    }
+
+    boolean counted() {
+        return counted;
+    }
+
+    void counted(boolean now) {
+        counted = now;
+    }
+
+    /** Updates the follower's position, and returns whether it is waiting for a response. */
+    boolean renew(PartitionFetch next) {
+        toldHighWatermark = next.highWatermark();
+        if (next.logStart() != PartitionFetch.NOT_SAID) {
+            toldLogStart = next.logStart(); // Resent until the follower has persisted it.
+        }
+        if (next.wanted()) {
+            fetch = next;
+            standing = true;
+        }
+        return standing;
+    }
+
+    /** Marks the fetch as completed. The follower renews it after applying the response. */
+    void answered() {
+        standing = false;
+    }
+
+    // ---- choosing the response
+
+    /**
+     * Returns the response to send instead of records: not leader (an empty inner value), diverging or out of range.
+     * Returns empty if the logs agree.
+     *
+     * @param asked the follower's position
+     * @param snapshot the partition's current state
+     */
+    Optional<Optional<LeaderFetchResult>> objection(PartitionFetch asked, PartitionSnapshot snapshot) {
+        if (snapshot.closed().isPresent() || snapshot.leaderEpoch() != asked.leaderEpoch()) {
+            return Optional.of(Optional.empty());
+        }
+        if (asked.point().lastFetchedEpoch() >= 0) {
+            Optional<EpochEnd> end =
+                    hosted.log().endOffsetForEpoch(asked.point().lastFetchedEpoch());
+            if (end.isEmpty()) {
+                return Optional.of(
+                        Optional.empty()); // An epoch newer than this leader's can only come from a message of another
+                // epoch.
+            }
+            if (end.get().leaderEpoch() < asked.point().lastFetchedEpoch()
+                    || end.get().endOffsetExclusive() < asked.fetchOffset()) {
+                return Optional.of(Optional.of(new LeaderFetchResult.Diverging(
+                        asked.point(), end.get().leaderEpoch(), end.get().endOffsetExclusive())));
+            }
+        }
+        if (asked.fetchOffset() < snapshot.logStartOffset()
+                || asked.fetchOffset() > snapshot.logEnd().offset()) {
+            return Optional.of(Optional.of(new LeaderFetchResult.OutOfRange(
+                    asked.point(), snapshot.logStartOffset(), snapshot.logEnd().offset())));
+        }
+        return Optional.empty();
+    }
+
+    boolean hasRecords(PartitionSnapshot snapshot) {
+        return snapshot.logEnd().offset() > fetch.fetchOffset();
+    }
+
+    /** Returns whether the high watermark or log start offset has advanced since it was last sent. */
+    boolean hasNews(PartitionSnapshot snapshot) {
+        return standing
+                && snapshot.leaderEpoch() == fetch.leaderEpoch()
+                && (Math.min(snapshot.highWatermark().offset(), fetch.fetchOffset()) > toldHighWatermark
+                        || snapshot.logStartOffset() > toldLogStart)
+                && objection(fetch, snapshot).isEmpty();
+    }
+
+    /**
+     * Returns whether the log start offset has advanced. A request may be waiting on that update, so it must not wait
+     * for records.
+     */
+    boolean hasUrgentNews(PartitionSnapshot snapshot) {
+        return snapshot.logStartOffset() > toldLogStart && hasNews(snapshot);
+    }
+
+    void told(PartitionSnapshot snapshot) {
+        toldHighWatermark = Math.max(toldHighWatermark, snapshot.highWatermark().offset());
+        toldLogStart = Math.max(toldLogStart, snapshot.logStartOffset());
+    }
+
+    // ---- waiting
+
+    /**
+     * Parks the fetch on the partition. {@link #onReady} is called once when there is more data. Rechecks after
+     * registering, so that no wake-up is lost.
+     *
+     * @param seen the partition's state when it was found to have no more data
+     * @return false if there is more data by now, in which case the fetch is not parked
+     */
+    boolean await(PartitionSnapshot seen) {
+        waiting.set(true);
+        hosted.fetches().park(this);
+        PartitionSnapshot now = hosted.snapshot();
+        boolean servedOtherwise = now.closed().isPresent() || now.leaderEpoch() != seen.leaderEpoch();
+        return !(servedOtherwise ? disturbed() : advanced(seen, now));
+    }
+
+    void leave() {
+        waiting.set(false);
+        hosted.fetches().unpark(this);
+    }
+
+    @Override
+    public boolean advanced(PartitionSnapshot before, PartitionSnapshot after) {
+        return (after.logEnd().offset() > fetch.fetchOffset() || after.logStartOffset() > before.logStartOffset())
+                && waiting.compareAndSet(true, false);
+    }
+
+    @Override
+    public boolean disturbed() {
+        return waiting.compareAndSet(true, false);
+    }
+
+    @Override
+    public Context context() {
+        return context;
+    }
+
+    @Override
+    public void deliver() {
+        onReady.accept(this);
+    }
+}

@@ -1,0 +1,51 @@
+package io.millrace.partition.replication;
+
+import io.millrace.common.TopicId;
+import io.millrace.partition.role.FollowerPosition;
+import io.millrace.partition.replica.FetchPoint;
+
+/**
+ * A follower's position in one partition, as sent to the leader. Immutable.
+ *
+ * @param point the fetch position; a leader epoch of {@link #NOT_FOLLOWING} removes the partition from the session
+ * @param acknowledgedEnd the end offset that the follower acknowledges
+ * @param highWatermark the follower's high watermark
+ * @param logStart the log start offset that the follower would have as leader; {@link #NOT_SAID} from versions that do
+ *     not report it
+ * @param wanted whether this starts a new fetch; otherwise it is only an acknowledgement, and any parked fetch is
+ *     unchanged
+ */
+record PartitionFetch(
+        PartitionKey key, FetchPoint point, long acknowledgedEnd, long highWatermark, long logStart, boolean wanted) {
+    static final int NOT_FOLLOWING = -1;
+    static final long NOT_SAID = -1;
+
+    /** A partition, identified by topic ID and index. Immutable. */
+    record PartitionKey(TopicId topicId, int partition) {}
+
+    static PartitionFetch at(PartitionKey key, FollowerPosition position, boolean wanted) {
+        return new PartitionFetch(
+                key,
+                position.point(),
+                position.acknowledgedEnd(),
+                position.highWatermark(),
+                position.logStart(),
+                wanted);
+    }
+
+    static PartitionFetch end(PartitionKey key) {
+        return new PartitionFetch(key, new FetchPoint(NOT_FOLLOWING, 0, FetchPoint.NO_EPOCH), 0, 0, 0, false);
+    }
+
+    int leaderEpoch() {
+        return point.leaderEpoch();
+    }
+
+    long fetchOffset() {
+        return point.fetchOffset();
+    }
+
+    boolean following() {
+        return leaderEpoch() != NOT_FOLLOWING;
+    }
+}

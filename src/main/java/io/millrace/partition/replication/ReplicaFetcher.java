@@ -1,0 +1,188 @@
+package io.millrace.partition.replication;
+
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.replication.PartitionFetch.PartitionKey;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The follower's side of a fetch session, which covers all partitions that this broker replicates from one leader.
+ *
+ * <p>Owned by the fetching context. Changed positions are sent immediately in one batch, and one request stays parked
+ * at the leader waiting for records. Bounded: at most {@link #REQUESTS_MAX} requests are in flight, and the bytes that
+ * they may return plus those not yet applied stay below {@link #BYTES_MAX} (a batch larger than a chunk is fetched
+ * alone). If a request fails or the leader does not know the session, the fetcher starts a new session and resends all
+ * positions.
+ */
+final class ReplicaFetcher {
+    private static final Logger log = LoggerFactory.getLogger(ReplicaFetcher.class);
+
+    static final int CHUNK_BYTES = 256 << 10;
+
+    private static final int REQUESTS_MAX = 4;
+    private static final int BYTES_MAX = 4 * CHUNK_BYTES;
+    private static final int FETCHES_PER_REQUEST_MAX = 2_000;
+    private static final int MAX_WAIT_MS = 250;
+
+    /** How long after its response was due a request is considered lost. */
+    private static final long LOST_AFTER_MS = 2_000;
+
+    private static final long RESTART_MS = 100;
+
+    private final int leaderId;
+    private final int nodeId;
+    private final LongSupplier brokerEpoch;
+    private final Vertx vertx;
+    private final ReplicaTransport transport;
+    private final Runnable wakeOwners;
+    private final FollowedPartitions partitions = new FollowedPartitions();
+    private final FetchResponseDispatcher answers;
+
+    private long sessionId;
+    private int sequence;
+    private int underWay;
+    private boolean restarting;
+    private boolean failing;
+    private boolean closed;
+
+    ReplicaFetcher(
+            int leaderId,
+            int nodeId,
+            LongSupplier brokerEpoch,
+            Vertx vertx,
+            Context context,
+            ReplicaTransport transport,
+            Runnable wakeOwners,
+            ReplicationThrottle throttle,
+            long firstSessionId) {
+        this.leaderId = leaderId;
+        this.nodeId = nodeId;
+        this.brokerEpoch = brokerEpoch;
+        this.vertx = vertx;
+        this.transport = transport;
+        this.wakeOwners = wakeOwners;
+        this.sessionId = firstSessionId;
+        this.answers = new FetchResponseDispatcher(leaderId, nodeId, vertx, context, partitions, throttle, this::pump);
+    }
+
+    /** Adds a partition, or rechecks the position of one already in the session. Call {@link #pump} afterwards. */
+    void update(PartitionKey key, HostedPartition hosted) {
+        partitions.update(key, hosted);
+    }
+
+    /** Removes a partition. Call {@link #pump} afterwards. */
+    void remove(PartitionKey key) {
+        partitions.remove(key);
+    }
+
+    // ---- requests
+
+    /** Sends any requests that are due. */
+    void pump() {
+        while (!closed && !restarting && underWay < REQUESTS_MAX && (partitions.hasNews() || mayWait())) {
+            send();
+        }
+    }
+
+    private boolean mayWait() {
+        return underWay == 0 && hasRoom() && partitions.anyStanding();
+    }
+
+    private boolean hasRoom() {
+        return answers.unappliedBytes() + (underWay + 1) * CHUNK_BYTES <= BYTES_MAX;
+    }
+
+    private void send() {
+        ReplicaFetchRequest request = new ReplicaFetchRequest(
+                nodeId,
+                brokerEpoch.getAsLong(),
+                sessionId,
+                sequence++,
+                hasRoom() ? CHUNK_BYTES : 0,
+                MAX_WAIT_MS,
+                partitions.takeNews(FETCHES_PER_REQUEST_MAX));
+        long ofSession = sessionId;
+        underWay++;
+        transport
+                .request(leaderId, ReplicaMessages.encode(request), MAX_WAIT_MS + LOST_AFTER_MS)
+                .onComplete(reply -> onReply(ofSession, reply));
+    }
+
+    // ---- responses
+
+    private void onReply(long ofSession, AsyncResult<ReceivedMessage> reply) {
+        boolean givenUp = closed || ofSession != sessionId;
+        if (!givenUp) {
+            underWay--;
+        }
+        if (reply.succeeded()) {
+            if (!givenUp) {
+                take(reply.result());
+            }
+            reply.result().release();
+        } else if (!givenUp) {
+            restart(String.valueOf(reply.cause().getMessage()));
+        }
+    }
+
+    private void take(ReceivedMessage message) {
+        try {
+            Optional<List<PartitionFetchResponse>> said = ReplicaMessages.decodeReply(message.bytes());
+            if (said.isEmpty()) {
+                restart("the leader does not recognize the session");
+                return;
+            }
+            works();
+            said.get().forEach(answer -> answers.apply(answer, message));
+            wakeOwners.run();
+            pump();
+        } catch (ReplicaMessages.UnreadableMessage unreadable) {
+            restart(String.valueOf(unreadable.getMessage()));
+        }
+    }
+
+    // ---- the session
+
+    private void works() {
+        if (failing) {
+            failing = false;
+            log.info("Broker {} is responding to fetch requests again", leaderId);
+        }
+    }
+
+    /** Abandons the session and starts a new one after a backoff. */
+    private void restart(String why) {
+        if (!failing) {
+            failing = true;
+            log.warn("Restarting the fetch session with broker {}: {}", leaderId, why);
+        }
+        sessionId++;
+        sequence = 0;
+        underWay = 0;
+        partitions.tellAgain();
+        if (!restarting) {
+            restarting = true;
+            vertx.setTimer(RESTART_MS, ignored -> {
+                restarting = false;
+                pump();
+            });
+        }
+    }
+
+    /** Stops waiting for responses because the leader's broker left the cluster. */
+    void lost() {
+        restart("broker " + leaderId + " left the cluster");
+        transport.disconnect(leaderId);
+    }
+
+    void close() {
+        closed = true;
+        transport.disconnect(leaderId);
+    }
+}

@@ -1,0 +1,253 @@
+package io.millrace.partition.replication;
+
+import io.millrace.common.TopicId;
+import io.millrace.partition.role.LeaderFetchResult;
+import io.millrace.partition.replica.FetchPoint;
+import io.millrace.partition.replication.PartitionFetch.PartitionKey;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The codec for replica fetch requests and responses. Stateless. All numbers are big endian, and both messages start
+ * with the version. Fields added by later Millrace versions are appended at the end, where older versions ignore them,
+ * and may be absent.
+ *
+ * <pre>
+ *   request: version 1, followerId 4, brokerEpoch 8, sessionId 8, sequence 4, maxBytes 4, maxWaitMs 4, count 4, fetches, log starts
+ *     fetch: topicId 16, partition 4, point 16, acknowledgedEnd 8, highWatermark 8, wanted 1
+ *     log starts: logStart 8 for each fetch, in order; omitted by older versions
+ *   response: version 1, status 1, count 4, partitions, held by all
+ *     partition: topicId 16, partition 4, kind 1, point 16, then by kind
+ *       records: highWatermark 8, logStartOffset 8, length 4, batches    diverging: epoch 4, endOffset 8
+ *       out of range: logStartOffset 8, logEndOffset 8                   not leader: nothing
+ *     held by all: offset 8 for each partition, in order; omitted by older versions
+ *   point: leaderEpoch 4, fetchOffset 8, lastFetchedEpoch 4
+ * </pre>
+ */
+final class ReplicaMessages {
+    static final byte VERSION = 1;
+
+    static final int REPLY_HEAD_BYTES = 6;
+
+    /** The size of one partition's entry in a response, excluding records. */
+    static final int ANSWER_BYTES = 37 + 20 + 8;
+
+    private static final int LEAST_ANSWER_BYTES = 37;
+    private static final int HELD_BYTES = 8;
+
+    private static final int REQUEST_HEAD_BYTES = 37;
+    private static final int FETCH_BYTES = 53;
+    private static final int LOG_START_BYTES = 8;
+
+    private static final byte OK = 0;
+    private static final byte UNKNOWN_SESSION = 1;
+
+    private static final byte RECORDS = 0;
+    private static final byte DIVERGING = 1;
+    private static final byte OUT_OF_RANGE = 2;
+    private static final byte NOT_LEADING = 3;
+
+    private ReplicaMessages() {}
+
+    /** Thrown for a message that is corrupt or has an unsupported version. */
+    static final class UnreadableMessage extends Exception {
+        UnreadableMessage(String message) {
+            super(message);
+        }
+    }
+
+    // ---- requests
+
+    static ByteBuffer encode(ReplicaFetchRequest request) {
+        ByteBuffer out = ByteBuffer.allocate(REQUEST_HEAD_BYTES
+                + (FETCH_BYTES + LOG_START_BYTES) * request.fetches().size());
+        out.put(VERSION).putInt(request.followerId()).putLong(request.brokerEpoch());
+        out.putLong(request.sessionId()).putInt(request.sequence());
+        out.putInt(request.maxBytes()).putInt(request.maxWaitMs());
+        out.putInt(request.fetches().size());
+        for (PartitionFetch fetch : request.fetches()) {
+            putKey(out, fetch.key());
+            putPoint(out, fetch.point());
+            out.putLong(fetch.acknowledgedEnd()).putLong(fetch.highWatermark());
+            out.put((byte) (fetch.wanted() ? 1 : 0));
+        }
+        for (PartitionFetch fetch : request.fetches()) {
+            out.putLong(fetch.logStart());
+        }
+        return out.flip();
+    }
+
+    static ReplicaFetchRequest decodeRequest(ByteBuffer in) throws UnreadableMessage {
+        try {
+            checkVersion(in);
+            int followerId = in.getInt();
+            long brokerEpoch = in.getLong();
+            long sessionId = in.getLong();
+            int sequence = in.getInt();
+            int maxBytes = in.getInt();
+            int maxWaitMs = in.getInt();
+            int count = count(in, FETCH_BYTES);
+            List<PartitionFetch> fetches = new ArrayList<>(count);
+            int logStarts = in.position() + FETCH_BYTES * count;
+            boolean said = in.limit() - logStarts >= LOG_START_BYTES * count;
+            for (int i = 0; i < count; i++) {
+                long logStart = said ? in.getLong(logStarts + LOG_START_BYTES * i) : PartitionFetch.NOT_SAID;
+                fetches.add(
+                        new PartitionFetch(key(in), point(in), in.getLong(), in.getLong(), logStart, in.get() != 0));
+            }
+            return new ReplicaFetchRequest(followerId, brokerEpoch, sessionId, sequence, maxBytes, maxWaitMs, fetches);
+        } catch (BufferUnderflowException cut) {
+            throw new UnreadableMessage("a replica fetch request is truncated");
+        }
+    }
+
+    // ---- responses
+
+    static ByteBuffer unknownSession() {
+        return ByteBuffer.allocate(REPLY_HEAD_BYTES)
+                .put(VERSION)
+                .put(UNKNOWN_SESSION)
+                .putInt(0)
+                .flip();
+    }
+
+    /**
+     * Starts a response. Write to it with {@link #putRecords}, {@link #put} and then {@link #putHeldByAll}, and end it
+     * with {@link #finish}.
+     */
+    static ByteBuffer beginReply(int capacity) {
+        return ByteBuffer.allocate(capacity).put(VERSION).put(OK).putInt(0);
+    }
+
+    static ByteBuffer finish(ByteBuffer reply, int count) {
+        return reply.putInt(2, count).flip();
+    }
+
+    /**
+     * Writes the offset that all replicas of a partition have reached. Call once per partition, in order, after the
+     * last partition entry.
+     */
+    static void putHeldByAll(ByteBuffer reply, long offset) {
+        reply.putLong(offset);
+    }
+
+    /** Writes the header of a partition entry with records. The caller appends {@code length} bytes after it. */
+    static void putRecords(ByteBuffer out, PartitionFetch fetch, long highWatermark, long logStart, int length) {
+        putAnswer(out, fetch, RECORDS);
+        out.putLong(highWatermark).putLong(logStart).putInt(length);
+    }
+
+    static void put(ByteBuffer out, PartitionFetch fetch, Optional<LeaderFetchResult> answer) {
+        if (answer.isEmpty()) {
+            putAnswer(out, fetch, NOT_LEADING);
+        } else if (answer.get() instanceof LeaderFetchResult.Diverging diverging) {
+            putAnswer(out, fetch, DIVERGING);
+            out.putInt(diverging.epoch()).putLong(diverging.endOffsetExclusive());
+        } else if (answer.get() instanceof LeaderFetchResult.OutOfRange range) {
+            putAnswer(out, fetch, OUT_OF_RANGE);
+            out.putLong(range.logStartOffset()).putLong(range.logEndOffset());
+        } else if (answer.get() instanceof LeaderFetchResult.Records records) {
+            putRecords(out, fetch, records.highWatermark(), records.logStartOffset(), records.sizeBytes());
+            out.put(records.records());
+        }
+    }
+
+    private static void putAnswer(ByteBuffer out, PartitionFetch fetch, byte kind) {
+        putKey(out, fetch.key());
+        putPoint(out.put(kind), fetch.point());
+    }
+
+    /**
+     * Decodes a response. Its records are views of {@code in}.
+     *
+     * @return empty if the leader does not know the session
+     */
+    static Optional<List<PartitionFetchResponse>> decodeReply(ByteBuffer in) throws UnreadableMessage {
+        try {
+            checkVersion(in);
+            boolean known = in.get() == OK;
+            int count = count(in, LEAST_ANSWER_BYTES);
+            List<PartitionKey> keys = new ArrayList<>(count);
+            List<Optional<LeaderFetchResult>> said = new ArrayList<>(count);
+            for (int i = 0; i < count; i++) {
+                keys.add(key(in));
+                said.add(answer(in));
+            }
+            boolean held = in.remaining() >= HELD_BYTES * count;
+            List<PartitionFetchResponse> answers = new ArrayList<>(count);
+            for (int i = 0; i < count; i++) {
+                answers.add(new PartitionFetchResponse(
+                        keys.get(i), said.get(i), held ? in.getLong() : PartitionFetchResponse.NOT_SAID));
+            }
+            return known ? Optional.of(answers) : Optional.empty();
+        } catch (BufferUnderflowException cut) {
+            throw new UnreadableMessage("a replica fetch response is truncated");
+        }
+    }
+
+    private static Optional<LeaderFetchResult> answer(ByteBuffer in) throws UnreadableMessage {
+        byte kind = in.get();
+        FetchPoint point = point(in);
+        return switch (kind) {
+            case RECORDS ->
+                Optional.of(new LeaderFetchResult.Records(point, in.getLong(), in.getLong(), records(in, in.getInt())));
+            case DIVERGING -> Optional.of(new LeaderFetchResult.Diverging(point, in.getInt(), in.getLong()));
+            case OUT_OF_RANGE -> Optional.of(new LeaderFetchResult.OutOfRange(point, in.getLong(), in.getLong()));
+            case NOT_LEADING -> Optional.empty();
+            default -> throw new UnreadableMessage("a replica fetch response has unknown type " + kind);
+        };
+    }
+
+    private static ByteBuffer records(ByteBuffer in, int length) throws UnreadableMessage {
+        if (length < 0 || length > in.remaining()) {
+            throw new UnreadableMessage("a replica fetch response declares " + length + " bytes of records, but "
+                    + in.remaining() + " bytes remain");
+        }
+        ByteBuffer records = in.slice(in.position(), length);
+        in.position(in.position() + length);
+        return records;
+    }
+
+    // ---- common parts
+
+    private static void checkVersion(ByteBuffer in) throws UnreadableMessage {
+        byte version = in.get();
+        if (version != VERSION) {
+            throw new UnreadableMessage(
+                    "a replication message has version " + version + ", but this broker supports version " + VERSION
+                            + "; run the same version of Millrace on all brokers");
+        }
+    }
+
+    /**
+     * Reads a count and checks it against the remaining bytes, so that a corrupt count cannot cause a large allocation.
+     */
+    private static int count(ByteBuffer in, int leastBytes) throws UnreadableMessage {
+        int count = in.getInt();
+        if (count < 0 || (long) count * leastBytes > in.remaining()) {
+            throw new UnreadableMessage(
+                    "a replication message declares " + count + " entries, but " + in.remaining() + " bytes remain");
+        }
+        return count;
+    }
+
+    private static void putKey(ByteBuffer out, PartitionKey key) {
+        out.putLong(key.topicId().mostSignificantBits()).putLong(key.topicId().leastSignificantBits());
+        out.putInt(key.partition());
+    }
+
+    private static void putPoint(ByteBuffer out, FetchPoint point) {
+        out.putInt(point.leaderEpoch()).putLong(point.fetchOffset()).putInt(point.lastFetchedEpoch());
+    }
+
+    private static FetchPoint point(ByteBuffer in) {
+        return new FetchPoint(in.getInt(), in.getLong(), in.getInt());
+    }
+
+    private static PartitionKey key(ByteBuffer in) {
+        return new PartitionKey(new TopicId(in.getLong(), in.getLong()), in.getInt());
+    }
+}

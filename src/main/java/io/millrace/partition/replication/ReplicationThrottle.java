@@ -1,0 +1,89 @@
+package io.millrace.partition.replication;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.replica.ReplicationTokenBucket;
+
+/**
+ * Throttles replication to the replicas that an operator has marked as throttled, while they are out of sync (KIP-73),
+ * so that a reassignment leaves bandwidth for other partitions. In-sync replicas are neither throttled nor counted.
+ *
+ * <p>A broker has one instance for the leader side and one for the follower side, each owned by the context that does
+ * that work.
+ */
+public final class ReplicationThrottle {
+    /** This broker's side of the replication. */
+    public enum Side {
+        LEADER,
+        FOLLOWER
+    }
+
+    /** The interval at which a throttled fetch is rechecked. */
+    static final long LOOK_AGAIN_MS = 50;
+
+    private final Side side;
+    private final BrokerConfig startup;
+    private final ClusterView cluster;
+    private final Clock clock;
+    private final ReplicationTokenBucket budget = new ReplicationTokenBucket();
+    private long knownVersion = Long.MIN_VALUE;
+
+    public ReplicationThrottle(Side side, BrokerConfig startup, ClusterView cluster, Clock clock) {
+        this.side = side;
+        this.startup = startup;
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    /** Returns whether the replica on {@code followerId} is currently throttled. */
+    boolean holds(HostedPartition hosted, int followerId) {
+        if (!isMarked(hosted)) {
+            return false;
+        }
+        ClusterImage image = follow();
+        return budget.isSpent(clock.nowNanos()) && !isInSync(image, hosted, followerId);
+    }
+
+    /** Records bytes replicated to the replica on {@code followerId}. */
+    void copied(HostedPartition hosted, int followerId, int byteCount) {
+        if (byteCount > 0 && isMarked(hosted) && !isInSync(follow(), hosted, followerId)) {
+            budget.spend(byteCount, clock.nowNanos());
+        }
+    }
+
+    private boolean isMarked(HostedPartition hosted) {
+        TopicConfig config = hosted.log().config();
+        return (side == Side.LEADER ? config.leaderThrottled() : config.followerThrottled())
+                .contain(hosted.topicPartition().partition(), startup.nodeId());
+    }
+
+    /** Applies the rate from the current image, and returns that image. */
+    private ClusterImage follow() {
+        ClusterImage image = cluster.image();
+        if (image.version() != knownVersion) {
+            knownVersion = image.version();
+            BrokerConfig config = EffectiveConfigs.ofBroker(startup, image);
+            budget.rate(
+                    side == Side.LEADER
+                            ? config.leaderReplicationThrottledRate()
+                            : config.followerReplicationThrottledRate(),
+                    clock.nowNanos());
+        }
+        return image;
+    }
+
+    private static boolean isInSync(ClusterImage image, HostedPartition hosted, int followerId) {
+        int partition = hosted.topicPartition().partition();
+        return image.topic(hosted.topicId())
+                .flatMap(topic -> topic.partition(partition))
+                .map(PartitionRegistration::isr)
+                .filter(isr -> isr.contains(followerId))
+                .isPresent();
+    }
+}

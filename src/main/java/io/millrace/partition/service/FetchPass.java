@@ -1,0 +1,339 @@
+package io.millrace.partition.service;
+
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.common.AbortedTransaction;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.EpochEnd;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.log.record.RecordSlice;
+import io.millrace.partition.service.FetchCommand.PartitionRead;
+import io.millrace.log.LogPosition;
+import io.millrace.feature.tiering.runtime.TieredReads;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One read pass over all partitions of a fetch, in order and within its byte limits.
+ *
+ * <p>Confined to one thread at a time: it starts on the caller's event loop and moves to a worker, at most once, when a
+ * read may block on disk. Holds open slices until its outcomes are taken or it is {@link #abandon}ed.
+ */
+final class FetchPass {
+    private static final Logger log = LoggerFactory.getLogger(FetchPass.class);
+
+    private static final int NO_EPOCH = -1;
+
+    private final FetchCommand command;
+    private final PartitionLookup lookup;
+    private final ReplicaSelector nearer;
+    private final Optional<TieredReads> tiered;
+    private final int[] arrivals;
+    private final @Nullable HostedPartition[] partitions;
+    private final @Nullable PartitionSnapshot[] seen;
+    private final List<Outcome<FetchedPartition>> outcomes;
+    private long bytes;
+    private boolean urgent;
+    private boolean hopeless;
+
+    FetchPass(FetchCommand command, PartitionLookup lookup, ReplicaSelector nearer, Optional<TieredReads> tiered) {
+        int count = command.reads().size();
+        this.command = command;
+        this.lookup = lookup;
+        this.nearer = nearer;
+        this.tiered = tiered;
+        this.arrivals = new int[count];
+        this.partitions = new HostedPartition[count];
+        this.seen = new PartitionSnapshot[count];
+        this.outcomes = new ArrayList<>(count);
+    }
+
+    /** Reads until disk I/O would be needed. Returns whether all partitions were read. */
+    boolean readHot() {
+        return readOn(false);
+    }
+
+    /** Reads the remaining partitions. May block on disk I/O. */
+    void readCold() {
+        readOn(true);
+    }
+
+    /** Bytes found so far. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns whether the pass found an error or a divergence, which must be returned immediately. */
+    boolean urgent() {
+        return urgent;
+    }
+
+    /** Returns whether a partition failed with an error that the client will retry in a tight loop. */
+    boolean hopeless() {
+        return hopeless;
+    }
+
+    List<Outcome<FetchedPartition>> outcomes() {
+        return outcomes;
+    }
+
+    /** Returns the partition of a read, or empty if it is not hosted on this broker. */
+    Optional<HostedPartition> partition(int index) {
+        return Optional.ofNullable(partitions[index]);
+    }
+
+    /** Returns the snapshot of a partition as this pass saw it. */
+    Optional<PartitionSnapshot> seen(int index) {
+        return Optional.ofNullable(seen[index]);
+    }
+
+    /** Returns whether data has arrived from remote storage since this pass read a partition. */
+    boolean arrivedSince(int index) {
+        HostedPartition hosted = partitions[index];
+        return hosted != null && hosted.arrivals() != arrivals[index];
+    }
+
+    int count() {
+        return partitions.length;
+    }
+
+    /** Releases everything that was read. */
+    void abandon() {
+        for (Outcome<FetchedPartition> outcome : outcomes) {
+            if (outcome instanceof Outcome.Done<FetchedPartition> done) {
+                done.value().records().close();
+            }
+        }
+        outcomes.clear();
+    }
+
+    /** Returns the end of the range that is visible to a reader. */
+    static LogPosition bound(FetchIsolation isolation, PartitionSnapshot snapshot) {
+        return switch (isolation) {
+            case LOG_END -> snapshot.logEnd();
+            case HIGH_WATERMARK -> snapshot.highWatermark();
+            case LAST_STABLE_OFFSET -> snapshot.lastStable();
+        };
+    }
+
+    private boolean readOn(boolean mayBlock) {
+        for (int index = outcomes.size(); index < partitions.length; index++) {
+            PartitionRead read = command.reads().get(index);
+            Optional<HostedPartition> hosted = lookup.hosted(read.topicId(), read.topic(), read.partition());
+            if (hosted.isEmpty()) {
+                refuse(lookup.absence(read.topicId(), read.topic(), read.partition()));
+                continue;
+            }
+            PartitionSnapshot snapshot = hosted.get().snapshot();
+            partitions[index] = hosted.get();
+            arrivals[index] = hosted.get().arrivals();
+            seen[index] = snapshot;
+            if (!mayBlock && needsDisk(hosted.get(), snapshot, read)) {
+                return false;
+            }
+            try {
+                read(hosted.get(), snapshot, read);
+            } catch (IOException failure) {
+                refuse(new OperationError(
+                        OperationError.Reason.STORAGE_ERROR,
+                        hosted.get().topicPartition() + ": failed to read offset " + read.offset() + " in "
+                                + hosted.get().log().directory() + " (" + EmbeddedMessage.inside(failure.getMessage())
+                                + "): "
+                                + FileErrorMessages.readRemedy(failure)));
+            } catch (RuntimeException broken) {
+                log.error("{}: failed to read offset {}", hosted.get().topicPartition(), read.offset(), broken);
+                refuse(new OperationError(
+                        OperationError.Reason.UNKNOWN_SERVER_ERROR,
+                        hosted.get().topicPartition() + ": read failed; see the broker log for details"));
+            }
+        }
+        return true;
+    }
+
+    private boolean needsDisk(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+        return read.offset() >= hosted.firstOffset()
+                && read.offset() < bound(command.isolation(), snapshot).offset()
+                && !hosted.log().isHot(read.offset());
+    }
+
+    private void read(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) throws IOException {
+        boolean asFollower =
+                command.clientRack().isPresent() && hosted.followerPosition().following();
+        Optional<OperationError> refusal = asFollower
+                ? PartitionLookup.epochRefusal(hosted, snapshot, read.currentLeaderEpoch())
+                : PartitionLookup.refusal(hosted, snapshot, read.currentLeaderEpoch());
+        if (refusal.isPresent()) {
+            refuse(refusal.get());
+            return;
+        }
+        if (read.lastFetchedEpoch() != NO_EPOCH && diverges(hosted, snapshot, read)) {
+            return;
+        }
+        long firstOffset = hosted.firstOffset();
+        if (read.offset() < firstOffset || read.offset() > snapshot.logEnd().offset()) {
+            refuse(outOfRange(hosted, snapshot, read));
+            return;
+        }
+        OptionalInt instead = asFollower ? OptionalInt.empty() : nearerReplica(hosted, snapshot, read);
+        if (instead.isPresent()) {
+            urgent = true;
+            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty(), instead);
+            return;
+        }
+        LogPosition bound = bound(command.isolation(), snapshot);
+        int maxBytes = (int) Math.max(0, Math.min(read.maxBytes(), command.maxBytes() - bytes));
+        boolean first = bytes == 0;
+        if (read.offset() >= bound.offset()) {
+            hosted.flushSoon(); // This reader is waiting for data that is appended but not yet flushed.
+            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            return;
+        }
+        if (maxBytes == 0 && !first) {
+            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+            return;
+        }
+        if (read.offset() < snapshot.logStartOffset()) {
+            readStored(hosted, snapshot, read, maxBytes, first);
+            return;
+        }
+        Outcome<RecordSlice> slice = hosted.log().read(read.offset(), maxBytes, bound, first);
+        if (slice instanceof Outcome.Refused<RecordSlice> refused) {
+            if (read.offset() >= hosted.firstOffset()
+                    && read.offset() < hosted.log().logStartOffset()) {
+                readStored(
+                        hosted, snapshot, read, maxBytes, first); // The file was removed after the snapshot was taken.
+                return;
+            }
+            // Retention may have moved the log start since the snapshot.
+            boolean damaged = refused.refusal().reason() == OperationError.Reason.CORRUPT_MESSAGE;
+            refuse(damaged ? lookup.damaged(hosted, refused.refusal()) : refused.refusal());
+            return;
+        }
+        RecordSlice records = ((Outcome.Done<RecordSlice>) slice).value();
+        found(snapshot, records, aborted(hosted, records, read, bound), Optional.empty());
+        hosted.traffic().fetched(records.sizeBytes());
+    }
+
+    /**
+     * Reads records that are only in remote storage. More data always follows them, so the fetch does not wait for
+     * the minimum size of the response.
+     */
+    private void readStored(
+            HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read, int maxBytes, boolean first) {
+        Optional<RemoteLogRange> mark = hosted.tier().filter(known -> known.has(read.offset()));
+        if (mark.isEmpty() || tiered.isEmpty()) {
+            refuse(new OperationError(
+                    tiered.isEmpty() ? OperationError.Reason.STORAGE_ERROR : OperationError.Reason.OFFSET_NOT_AVAILABLE,
+                    hosted.topicPartition() + ": offset " + read.offset() + " is in remote storage, "
+                            + (tiered.isEmpty()
+                                    ? "but tiered storage is not enabled on this broker. Set remote.log.storage.system.enable and"
+                                            + " remote.store.bucket"
+                                    : "but this broker has not loaded the remote log metadata yet")));
+            return;
+        }
+        TieredReads.Found answer = tiered.get().read(hosted, mark.get(), read.offset(), maxBytes, first);
+        if (answer instanceof TieredReads.Records records) {
+            urgent |= records.slice().sizeBytes() > 0;
+            boolean committed = command.isolation() == FetchIsolation.LAST_STABLE_OFFSET;
+            found(snapshot, records.slice(), committed ? records.aborted() : List.of(), Optional.empty());
+            hosted.traffic().fetched(records.slice().sizeBytes());
+        } else if (answer instanceof TieredReads.Unreadable unreadable) {
+            hopeless = true;
+            outcomes.add(Outcome.refused(OperationError.Reason.RECORDS_UNREADABLE, unreadable.sentence()));
+        } else {
+            found(snapshot, RecordSlice.EMPTY, List.of(), Optional.empty());
+        }
+    }
+
+    private OptionalInt nearerReplica(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+        return command.clientRack().isEmpty()
+                        || read.offset() > snapshot.highWatermark().offset()
+                ? OptionalInt.empty()
+                : nearer.of(
+                        hosted.topicId(), read.partition(), command.clientRack().get());
+    }
+
+    private List<AbortedTransaction> aborted(
+            HostedPartition hosted, RecordSlice records, PartitionRead read, LogPosition bound) throws IOException {
+        if (command.isolation() != FetchIsolation.LAST_STABLE_OFFSET) {
+            return List.of();
+        }
+        try {
+            return hosted.log().abortedTransactions(read.offset(), records, bound.offset());
+        } catch (IOException | RuntimeException failure) {
+            records.close();
+            throw failure;
+        }
+    }
+
+    /** Compares the reader's last fetched epoch with this log (KIP-595) and records the result if they diverge. */
+    private boolean diverges(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+        Optional<EpochEnd> end = hosted.log().endOffsetForEpoch(read.lastFetchedEpoch());
+        if (end.isEmpty()) {
+            refuse(outOfRange(hosted, snapshot, read));
+            return true;
+        }
+        if (end.get().leaderEpoch() >= read.lastFetchedEpoch() && end.get().endOffsetExclusive() >= read.offset()) {
+            return false;
+        }
+        urgent = true;
+        found(snapshot, RecordSlice.EMPTY, List.of(), end);
+        return true;
+    }
+
+    private void found(
+            PartitionSnapshot snapshot,
+            RecordSlice records,
+            List<AbortedTransaction> aborted,
+            Optional<EpochEnd> diverging) {
+        found(snapshot, records, aborted, diverging, OptionalInt.empty());
+    }
+
+    private void found(
+            PartitionSnapshot snapshot,
+            RecordSlice records,
+            List<AbortedTransaction> aborted,
+            Optional<EpochEnd> diverging,
+            OptionalInt nearerReplica) {
+        bytes += records.sizeBytes();
+        HostedPartition hosted = partitions[outcomes.size()];
+        outcomes.add(Outcome.done(new FetchedPartition(
+                snapshot.highWatermark().offset(),
+                snapshot.lastStable().offset(),
+                hosted == null ? snapshot.logStartOffset() : hosted.firstOffset(),
+                aborted,
+                records,
+                diverging,
+                nearerReplica)));
+    }
+
+    private void refuse(OperationError operationError) {
+        urgent = true;
+        outcomes.add(new Outcome.Refused<>(operationError));
+    }
+
+    /**
+     * An out-of-range error makes a consumer reset its offset. If the offset is past the end of a log whose leader may
+     * have changed, the consumer only needs to find the new leader.
+     */
+    private static OperationError outOfRange(HostedPartition hosted, PartitionSnapshot snapshot, PartitionRead read) {
+        Optional<OperationError> separated =
+                read.offset() > snapshot.logEnd().offset() ? hosted.separated() : Optional.empty();
+        return separated.isPresent()
+                ? separated.get()
+                : new OperationError(
+                        OperationError.Reason.OFFSET_OUT_OF_RANGE,
+                        "Offset " + read.offset() + " is out of range for " + hosted.topicPartition()
+                                + ", which has offsets " + hosted.firstOffset() + " to "
+                                + snapshot.logEnd().offset());
+    }
+}

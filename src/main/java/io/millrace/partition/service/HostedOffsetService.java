@@ -1,0 +1,246 @@
+package io.millrace.partition.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.EpochEnd;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TimestampOffset;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import io.millrace.feature.tiering.runtime.TieredReads;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Looks up offsets in the published snapshots, or in the logs' time indexes on the cold read pool. Stateless and
+ * thread-safe.
+ */
+public final class HostedOffsetService implements OffsetService {
+    private static final TimestampOffset NONE = new TimestampOffset(-1, -1, -1);
+    private static final EpochEnd NO_EPOCH = new EpochEnd(-1, -1);
+
+    /** Matches Kafka's remote.list.offsets.request.timeout.ms. */
+    private static final long SEARCH_SECONDS = 30;
+
+    private final Vertx vertx;
+    private final PartitionLookup lookup;
+    private final BlockingPool coldReads;
+    private final Optional<TieredReads> tiered;
+    private final Deletions deletions;
+
+    /** Marks the records before an offset as deleted in remote storage, for a partition that this broker leads. */
+    @FunctionalInterface
+    public interface Deletions {
+        Future<Outcome<Boolean>> before(HostedPartition hosted, long offset);
+    }
+
+    /**
+     * Creates the service.
+     *
+     * @param tiered reads records that are only in remote storage; empty without tiered storage
+     */
+    public HostedOffsetService(
+            Vertx vertx,
+            HostedPartitions directory,
+            ClusterView cluster,
+            BlockingPool coldReads,
+            Optional<TieredReads> tiered,
+            Deletions deletions) {
+        this.tiered = tiered;
+        this.deletions = deletions;
+        this.vertx = vertx;
+        this.lookup = new PartitionLookup(directory, cluster);
+        this.coldReads = coldReads;
+    }
+
+    @Override
+    public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
+        Outcome<HostedPartition> served = lookup.served(partition);
+        return served instanceof Outcome.Done<HostedPartition> done
+                ? find(done.value(), query)
+                : Future.succeededFuture(served.map(hosted -> NONE));
+    }
+
+    private Future<Outcome<TimestampOffset>> find(HostedPartition hosted, OffsetQuery query) {
+        PartitionSnapshot snapshot = hosted.snapshot();
+        long first = hosted.firstOffset();
+        Optional<RemoteLogRange> stored = hosted.tier().filter(mark -> mark.has(first));
+        if (query instanceof OffsetQuery.Earliest && tiered.isPresent() && stored.isPresent()) {
+            return epochOfStored(hosted, stored.get(), first)
+                    .map(epoch -> Outcome.done(new TimestampOffset(-1, first, epoch.orElse(-1))));
+        }
+        if (query instanceof OffsetQuery.EarliestReadable readable) {
+            long next = tiered.map(reads -> reads.readableFrom(hosted, readable.fromOffset()))
+                    .orElse(readable.fromOffset());
+            return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, next, -1)));
+        }
+        Optional<TimestampOffset> edge = edge(hosted, snapshot, query);
+        if (edge.isPresent()) {
+            return Future.succeededFuture(Outcome.done(edge.get()));
+        }
+        FetchIsolation isolation = isolationOf(query);
+        return isolation == FetchIsolation.LOG_END
+                ? find(hosted, query, snapshot)
+                : HighWatermarkWait.caughtUp(vertx, hosted).compose(caughtUp -> find(hosted, query, caughtUp));
+    }
+
+    /** The local log knows only the leader epochs of local records. */
+    private Future<OptionalInt> epochOfStored(HostedPartition hosted, RemoteLogRange mark, long offset) {
+        Optional<Integer> here = hosted.log().epochOf(offset);
+        return here.isPresent() || tiered.isEmpty()
+                ? Future.succeededFuture(here.map(OptionalInt::of).orElse(OptionalInt.empty()))
+                : tiered.get().epochOf(hosted, mark, offset);
+    }
+
+    /** Returns the requested boundary of the local or remote log; empty for other queries. */
+    private static Optional<TimestampOffset> edge(
+            HostedPartition hosted, PartitionSnapshot snapshot, OffsetQuery query) {
+        Optional<RemoteLogRange> mark = hosted.tier();
+        if (query instanceof OffsetQuery.Earliest) {
+            return Optional.of(at(hosted, hosted.firstOffset()));
+        }
+        if (query instanceof OffsetQuery.EarliestLocal) {
+            return Optional.of(at(hosted, snapshot.logStartOffset()));
+        }
+        if (query instanceof OffsetQuery.LatestTiered) {
+            return Optional.of(mark.map(known -> lastCopied(known, snapshot)).orElse(NONE));
+        }
+        if (query instanceof OffsetQuery.EarliestPendingUpload) {
+            boolean tiered = hosted.log().config().tier().enabled();
+            long next = Math.max(mark.map(RemoteLogRange::endOffset).orElse(0L), hosted.firstOffset());
+            return Optional.of(tiered && next < snapshot.highWatermark().offset() ? at(hosted, next) : NONE);
+        }
+        return Optional.empty();
+    }
+
+    /** A Kafka leader remembers the last offset it uploaded even after that data is deleted; its successor does not. */
+    private static TimestampOffset lastCopied(RemoteLogRange mark, PartitionSnapshot snapshot) {
+        if (mark.isEmpty()) {
+            return mark.term() == snapshot.leaderEpoch() ? new TimestampOffset(-1, mark.endOffset() - 1, -1) : NONE;
+        }
+        return new TimestampOffset(-1, mark.endOffset() - 1, mark.lastEpoch());
+    }
+
+    private static TimestampOffset at(HostedPartition hosted, long offset) {
+        return new TimestampOffset(-1, offset, hosted.log().epochOf(offset).orElse(-1));
+    }
+
+    private Future<Outcome<TimestampOffset>> find(
+            HostedPartition hosted, OffsetQuery query, PartitionSnapshot snapshot) {
+        FetchIsolation isolation = isolationOf(query);
+        long bound = FetchPass.bound(isolation, snapshot).offset();
+        // Checks the high watermark, not the isolation bound: a transaction opened before this epoch can hold that back
+        // indefinitely.
+        if (isolation != FetchIsolation.LOG_END && snapshot.highWatermark().offset() < snapshot.epochStartOffset()) {
+            return Future.succeededFuture(Outcome.refused(
+                    OperationError.Reason.OFFSET_NOT_AVAILABLE,
+                    hosted.topicPartition() + " has a new leader whose high watermark has not caught up yet"));
+        }
+        if (query instanceof OffsetQuery.Latest) {
+            return Future.succeededFuture(Outcome.done(new TimestampOffset(-1, bound, snapshot.leaderEpoch())));
+        }
+        Callable<Outcome<TimestampOffset>> search = () -> search(hosted, query, bound);
+        Optional<RemoteLogRange> elsewhere = hosted.tier()
+                .filter(mark -> mark.has(hosted.firstOffset())
+                        && hosted.firstOffset() < hosted.log().logStartOffset());
+        if (tiered.isPresent() && elsewhere.isPresent() && query instanceof OffsetQuery.AtTimestamp at) {
+            return tiered.get()
+                    .since(hosted, elsewhere.get(), at.timestampMs(), hosted.firstOffset())
+                    .compose(found -> found.isPresent()
+                            ? Future.succeededFuture(Outcome.done(found.get()))
+                            : coldReads.run(search))
+                    .timeout(SEARCH_SECONDS, TimeUnit.SECONDS)
+                    .recover(failed -> Future.succeededFuture(Outcome.refused(
+                            TieredReads.isLasting(failed)
+                                    ? OperationError.Reason.RECORDS_UNREADABLE
+                                    : OperationError.Reason.TIMED_OUT,
+                            hosted.topicPartition() + ": timestamp lookup in remote storage failed: "
+                                    + failed.getMessage())));
+        }
+        return coldReads.run(search);
+    }
+
+    private static FetchIsolation isolationOf(OffsetQuery query) {
+        if (query instanceof OffsetQuery.Latest latest) {
+            return latest.isolation();
+        }
+        if (query instanceof OffsetQuery.MaxTimestamp max) {
+            return max.isolation();
+        }
+        return query instanceof OffsetQuery.AtTimestamp at ? at.isolation() : FetchIsolation.HIGH_WATERMARK;
+    }
+
+    private static Outcome<TimestampOffset> search(HostedPartition hosted, OffsetQuery query, long bound) {
+        try {
+            Optional<TimestampOffset> found = query instanceof OffsetQuery.AtTimestamp at
+                    ? hosted.log().lookup().offsetForTimestamp(at.timestampMs())
+                    : hosted.log().lookup().maxTimestamp();
+            return Outcome.done(found.filter(record -> record.offset() < bound).orElse(NONE));
+        } catch (IOException failure) {
+            return Outcome.refused(
+                    OperationError.Reason.STORAGE_ERROR,
+                    hosted.topicPartition() + ": timestamp lookup failed in "
+                            + hosted.log().directory() + " (" + EmbeddedMessage.inside(failure.getMessage()) + "): "
+                            + FileErrorMessages.readRemedy(failure));
+        }
+    }
+
+    @Override
+    public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
+        Outcome<HostedPartition> served = lookup.served(partition);
+        if (served instanceof Outcome.Done<HostedPartition> done) {
+            // Without an end offset, the client assumes that the records it has read were lost.
+            Optional<OperationError> doubt = done.value().doubtAbout(leaderEpoch);
+            if (doubt.isPresent()) {
+                return Future.succeededFuture(new Outcome.Refused<>(doubt.get()));
+            }
+        }
+        return Future.succeededFuture(served.map(hosted -> leaderEpoch < 0
+                ? NO_EPOCH
+                : hosted.log().endOffsetForEpoch(leaderEpoch).orElse(NO_EPOCH)));
+    }
+
+    @Override
+    public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
+        Outcome<HostedPartition> served = lookup.served(partition);
+        if (served instanceof Outcome.Done<HostedPartition> done) {
+            HostedPartition hosted = done.value();
+            Context caller = vertx.getOrCreateContext();
+            return HighWatermarkWait.caughtUp(vertx, hosted)
+                    .compose(caughtUp -> hosted.tier().isEmpty()
+                            ? hosted.deleteRecords(caller, beforeOffset, timeoutMs)
+                            : deleteEverywhere(hosted, caller, beforeOffset, timeoutMs, caughtUp));
+        }
+        return Future.succeededFuture(served.map(hosted -> -1L));
+    }
+
+    /**
+     * Updates the cluster metadata first, so that the records can no longer be read, then the local log. Remote objects
+     * are deleted in the background.
+     */
+    private Future<Outcome<Long>> deleteEverywhere(
+            HostedPartition hosted, Context caller, long beforeOffset, int timeoutMs, PartitionSnapshot snapshot) {
+        long highWatermark = snapshot.highWatermark().offset();
+        long first = beforeOffset == -1 ? highWatermark : beforeOffset;
+        if (first < 0 || first > highWatermark) {
+            return hosted.deleteRecords(caller, beforeOffset, timeoutMs); // The local deletion rejects the request.
+        }
+        return deletions
+                .before(hosted, first)
+                .compose(done -> done instanceof Outcome.Refused<Boolean> refused
+                        ? Future.succeededFuture(new Outcome.Refused<>(refused.refusal()))
+                        : hosted.deleteRecords(caller, first, timeoutMs)
+                                .map(outcome -> outcome.map(low -> hosted.firstOffset())));
+    }
+}

@@ -1,0 +1,184 @@
+package io.millrace.partition.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicPartition;
+import io.millrace.partition.AppendBatch;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.ProduceTransaction;
+import io.millrace.partition.replica.LeaderState;
+import io.millrace.partition.disk.DiskHeadroom;
+import io.millrace.partition.disk.LowDiskSpaceState;
+import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.millrace.log.AppendOutcome;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Appends to the partitions hosted on this broker. Stateless and thread-safe. */
+public final class HostedProduceService implements ProduceService {
+    private final Vertx vertx;
+    private final Clock clock;
+    private final PartitionVerticles verticles;
+    private final PartitionLookup lookup;
+    private final TransactionVerification coordinators;
+    private final OrderedValidationQueue guarded;
+    private final LowDiskSpaceState reserve;
+    private final Supplier<Optional<OperationError>> doubt;
+
+    /**
+     * Creates a service for the partitions of {@code directory}.
+     *
+     * @param coordinators consulted before the first append of a transaction
+     * @param guard consulted before every append to a topic that has record validation enabled
+     * @param reserve the free disk space state
+     * @param doubt the reason why credentials and ACLs may be stale; normally empty
+     */
+    public HostedProduceService(
+            Vertx vertx,
+            Clock clock,
+            HostedPartitions directory,
+            PartitionVerticles verticles,
+            ClusterView cluster,
+            TransactionVerification coordinators,
+            ProduceValidator guard,
+            LowDiskSpaceState reserve,
+            Supplier<Optional<OperationError>> doubt) {
+        this.vertx = vertx;
+        this.clock = clock;
+        this.verticles = verticles;
+        this.lookup = new PartitionLookup(directory, cluster);
+        this.coordinators = coordinators;
+        this.guarded = new OrderedValidationQueue(guard);
+        this.reserve = reserve;
+        this.doubt = doubt;
+    }
+
+    @Override
+    public Future<List<Outcome<AppendReply>>> append(
+            List<AppendCommand> commands, Optional<TransactionScope> transaction, short acks, int timeoutMs) {
+        if (!LeaderState.validAcks(acks)) {
+            Outcome<AppendReply> refused = Outcome.refused(
+                    OperationError.Reason.INVALID_REQUIRED_ACKS,
+                    "acks=" + acks + " is invalid; it must be 0, 1 or -1 (all)");
+            return Future.succeededFuture(Collections.nCopies(commands.size(), refused));
+        }
+        if (commands.isEmpty()) {
+            return Future.succeededFuture(List.of());
+        }
+        Context caller = vertx.getOrCreateContext();
+        long deadlineNanos = clock.nowNanos() + timeoutMs * 1_000_000L;
+        AppendBatch batch = transaction.isEmpty()
+                ? new AppendBatch(caller, commands.size(), acks, deadlineNanos)
+                : AppendBatch.inTransaction(
+                        caller, commands.size(), acks, deadlineNanos, inTransaction(caller, transaction.get()));
+        Optional<OperationError> doubted = doubt.get();
+        for (int slot = 0; slot < commands.size(); slot++) {
+            submit(caller, batch, slot, commands.get(slot), doubted);
+        }
+        verticles.wakeOwners();
+        return batch.outcomes().map(HostedProduceService::replies);
+    }
+
+    private ProduceTransaction inTransaction(Context caller, TransactionScope scope) {
+        RequestVerification verification = new RequestVerification(caller, scope, coordinators);
+        return new ProduceTransaction(scope.transactionalId(), scope.adds(), verification);
+    }
+
+    private void submit(
+            Context caller, AppendBatch batch, int slot, AppendCommand command, Optional<OperationError> doubted) {
+        Optional<HostedPartition> hosted = lookup.hosted(command.topicId(), command.topic(), command.partition());
+        if (hosted.isEmpty()) {
+            batch.refuse(slot, lookup.absence(command.topicId(), command.topic(), command.partition()));
+        } else if (InternalTopics.contains(hosted.get().topicPartition().topic())) {
+            batch.refuse(slot, notForClients(hosted.get().topicPartition()));
+        } else if (doubted.isPresent()) {
+            hosted.get().refuse(batch, slot, command.records(), doubted.get());
+        } else if (reserve.isScarce() && !hasRoom(hosted.get())) {
+            reserve.countRefused();
+            hosted.get().refuse(batch, slot, command.records(), noRoom(hosted.get()));
+        } else if (hosted.get().log().config().schemaChecks().isOn()) {
+            look(caller, batch, slot, hosted.get(), command);
+        } else {
+            hosted.get().append(batch, slot, command.records());
+        }
+    }
+
+    private void look(Context caller, AppendBatch batch, int slot, HostedPartition partition, AppendCommand command) {
+        guarded.look(
+                caller, partition, command.records(), partition.log().config().schemaChecks(), complaint -> {
+                    if (complaint.isPresent()) {
+                        partition.refuse(batch, slot, command.records(), complaint.get());
+                    } else {
+                        partition.append(batch, slot, command.records());
+                        verticles.wakeOwners();
+                    }
+                });
+    }
+
+    private boolean hasRoom(HostedPartition partition) {
+        return reserve.of(partition).filter(DiskHeadroom::refuses).isEmpty();
+    }
+
+    /** Kafka clients treat this as a storage error and retry. */
+    private OperationError noRoom(HostedPartition partition) {
+        String why = reserve.of(partition).map(DiskHeadroom::describe).orElse("The disk was full. Retry the request.");
+        return new OperationError(
+                OperationError.Reason.DISK_FULL, partition.topicPartition() + " is rejecting writes: " + why);
+    }
+
+    @Override
+    public long pauseMs(List<AppendCommand> commands) {
+        long longest = 0;
+        if (reserve.isScarce()) {
+            for (AppendCommand command : commands) {
+                Optional<DiskHeadroom> room = lookup.hosted(command.topicId(), command.topic(), command.partition())
+                        .flatMap(reserve::of);
+                longest = Math.max(longest, room.map(DiskHeadroom::pauseMs).orElse(0L));
+            }
+        }
+        return longest;
+    }
+
+    private static OperationError notForClients(TopicPartition partition) {
+        return new OperationError(
+                OperationError.Reason.INVALID_TOPIC,
+                partition + " belongs to an internal topic, which only brokers can write to");
+    }
+
+    static List<Outcome<AppendReply>> replies(List<AppendOutcome> outcomes) {
+        List<Outcome<AppendReply>> replies = new ArrayList<>(outcomes.size());
+        for (AppendOutcome outcome : outcomes) {
+            replies.add(reply(outcome));
+        }
+        return replies;
+    }
+
+    private static Outcome<AppendReply> reply(AppendOutcome outcome) {
+        if (outcome instanceof AppendOutcome.Appended appended) {
+            return Outcome.done(
+                    new AppendReply(appended.baseOffset(), appended.logAppendTimeMs(), appended.logStartOffset()));
+        }
+        if (outcome instanceof AppendOutcome.Duplicate duplicate) {
+            return Outcome.done(
+                    new AppendReply(duplicate.baseOffset(), duplicate.logAppendTimeMs(), duplicate.logStartOffset()));
+        }
+        if (outcome instanceof AppendOutcome.Forgotten) {
+            // Producers treat this as a success without an offset.
+            return Outcome.refused(
+                    OperationError.Reason.DUPLICATE_SEQUENCE,
+                    "the batch is a duplicate, and its original offset is no longer known");
+        }
+        return new Outcome.Refused<>(((AppendOutcome.Refused) outcome).refusal());
+    }
+}

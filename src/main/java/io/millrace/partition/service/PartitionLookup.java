@@ -1,0 +1,122 @@
+package io.millrace.partition.service;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.waiting.PartitionSnapshot;
+import java.util.Optional;
+
+/**
+ * Resolves a partition named by a client to a hosted partition or an error. Immutable; thread-safe because the
+ * directory and the image are.
+ */
+final class PartitionLookup {
+    private static final int ANY_EPOCH = -1;
+
+    private final HostedPartitions directory;
+    private final ClusterView cluster;
+
+    PartitionLookup(HostedPartitions directory, ClusterView cluster) {
+        this.directory = directory;
+        this.cluster = cluster;
+    }
+
+    /**
+     * Returns the partition if this broker hosts it, serving or not. Clients without topic IDs send {@link
+     * TopicId#ZERO}.
+     */
+    Optional<HostedPartition> hosted(TopicId topicId, String topic, int partition) {
+        if (!topicId.equals(TopicId.ZERO)) {
+            return directory.find(topicId, partition);
+        }
+        return cluster.image().topic(topic).flatMap(registration -> directory.find(registration.id(), partition));
+    }
+
+    /** Returns the error for a partition that {@link #hosted} did not find. */
+    OperationError absence(TopicId topicId, String topic, int partition) {
+        boolean byId = !topicId.equals(TopicId.ZERO);
+        Optional<TopicRegistration> registration =
+                byId ? cluster.image().topic(topicId) : cluster.image().topic(topic);
+        if (registration.isEmpty()) {
+            return byId && topic.isEmpty()
+                    ? new OperationError(
+                            OperationError.Reason.UNKNOWN_TOPIC_ID, "topic ID " + topicId + " does not exist")
+                    : new OperationError(
+                            OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic + " does not exist");
+        }
+        String name = registration.get().name();
+        int count = registration.get().partitions().size();
+        if (partition < 0 || partition >= count) {
+            return new OperationError(
+                    OperationError.Reason.UNKNOWN_TOPIC_OR_PARTITION,
+                    "partition " + partition + " of topic " + name + " does not exist; the partition count is "
+                            + count);
+        }
+        return registration
+                .get()
+                .partitions()
+                .get(partition)
+                .withoutLeader(name)
+                .orElseGet(() -> new OperationError(
+                        OperationError.Reason.NOT_LEADER,
+                        "this broker is not the leader of " + name + "-" + partition
+                                + "; refresh metadata and retry on the leader"));
+    }
+
+    /** Returns the partition if it can serve a client with this leader epoch, otherwise the error. */
+    Outcome<HostedPartition> served(PartitionRef ref) {
+        Optional<HostedPartition> hosted = hosted(ref.topicId(), ref.topic(), ref.partition());
+        if (hosted.isEmpty()) {
+            return new Outcome.Refused<>(absence(ref.topicId(), ref.topic(), ref.partition()));
+        }
+        Optional<OperationError> refusal = refusal(hosted.get(), hosted.get().snapshot(), ref.currentLeaderEpoch());
+        return refusal.<Outcome<HostedPartition>>map(Outcome.Refused::new).orElseGet(() -> Outcome.done(hosted.get()));
+    }
+
+    /**
+     * Returns the error for a read of corrupt records: retriable if another replica can take over, otherwise the
+     * location of the corruption.
+     */
+    OperationError damaged(HostedPartition hosted, OperationError damage) {
+        boolean othersInSync = cluster.image()
+                .topic(hosted.topicId())
+                .map(topic -> topic.partitions()
+                        .get(hosted.topicPartition().partition())
+                        .isr())
+                .filter(isr -> isr.size() > 1)
+                .isPresent();
+        return othersInSync
+                ? new OperationError(
+                        OperationError.Reason.STORAGE_ERROR,
+                        damage.message() + " Leadership is moving to another replica. Refresh metadata and retry.")
+                : damage;
+    }
+
+    /** Returns the error for a request that needs the leader, if any. Followers also report an epoch mismatch first. */
+    static Optional<OperationError> refusal(
+            HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
+        Optional<OperationError> closed = snapshot.closed();
+        if (closed.isPresent() && closed.get().reason() != OperationError.Reason.NOT_LEADER) {
+            return closed;
+        }
+        Optional<OperationError> otherEpoch = epochRefusal(hosted, snapshot, currentLeaderEpoch);
+        return otherEpoch.isPresent() ? otherEpoch : closed;
+    }
+
+    /** Validates the client's leader epoch against the current one (KIP-320). */
+    static Optional<OperationError> epochRefusal(
+            HostedPartition hosted, PartitionSnapshot snapshot, int currentLeaderEpoch) {
+        if (currentLeaderEpoch == ANY_EPOCH || currentLeaderEpoch == snapshot.leaderEpoch()) {
+            return Optional.empty();
+        }
+        boolean fenced = currentLeaderEpoch < snapshot.leaderEpoch();
+        return Optional.of(new OperationError(
+                fenced ? OperationError.Reason.FENCED_LEADER_EPOCH : OperationError.Reason.UNKNOWN_LEADER_EPOCH,
+                hosted.topicPartition() + " has leader epoch " + snapshot.leaderEpoch()
+                        + ", but the request has leader epoch " + currentLeaderEpoch));
+    }
+}

@@ -1,0 +1,97 @@
+package io.millrace.partition.service;
+
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicPartition;
+import io.millrace.partition.HostedPartition;
+import io.millrace.partition.TransactionVerifier;
+import io.millrace.partition.VerificationRequest;
+import io.millrace.coordinator.transaction.service.TransactionCheck;
+import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.vertx.core.Context;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Verifies the partitions of one produce request with the transaction coordinator. The queries of the partition owners
+ * are collected on the request's event loop and sent as a batch.
+ *
+ * <p>Thread-safe because the queue is concurrent. Bounded by the partitions of the request.
+ */
+final class RequestVerification implements TransactionVerifier {
+    private final Context context;
+    private final TransactionScope transaction;
+    private final TransactionVerification coordinator;
+    private final ConcurrentLinkedQueue<Question> questions = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+
+    private record Question(HostedPartition partition, VerificationRequest verification) {}
+
+    private record Producer(long id, short epoch) {}
+
+    RequestVerification(Context context, TransactionScope transaction, TransactionVerification coordinator) {
+        this.context = context;
+        this.transaction = transaction;
+        this.coordinator = coordinator;
+    }
+
+    @Override
+    public void verify(HostedPartition partition, VerificationRequest verification) {
+        questions.add(new Question(partition, verification));
+        if (scheduled.compareAndSet(false, true)) {
+            context.runOnContext(ignored -> ask());
+        }
+    }
+
+    private void ask() {
+        scheduled.set(false); // Done before draining the queue, so that later queries trigger their own request.
+        Map<Producer, List<Question>> byProducer = new LinkedHashMap<>();
+        for (Question question = questions.poll(); question != null; question = questions.poll()) {
+            VerificationRequest verification = question.verification();
+            byProducer
+                    .computeIfAbsent(
+                            new Producer(verification.producerId(), verification.producerEpoch()),
+                            unused -> new ArrayList<>())
+                    .add(question);
+        }
+        byProducer.forEach(this::ask);
+    }
+
+    private void ask(Producer producer, List<Question> asked) {
+        List<TopicPartition> partitions = asked.stream()
+                .map(question -> question.partition().topicPartition())
+                .toList();
+        TransactionCheck check = new TransactionCheck(
+                transaction.transactionalId(), producer.id(), producer.epoch(), partitions, transaction.adds());
+        coordinator.check(check).onSuccess(refusals -> {
+            for (int i = 0; i < asked.size(); i++) {
+                Question question = asked.get(i);
+                question.partition()
+                        .verified(question.verification(), refusals.get(i).map(this::asRefusalOfProduce));
+            }
+        });
+    }
+
+    /** Maps transient errors to one that every client retries without looking for a new leader. */
+    private OperationError asRefusalOfProduce(OperationError operationError) {
+        return switch (operationError.reason()) {
+            case NOT_COORDINATOR,
+                    COORDINATOR_NOT_AVAILABLE,
+                    COORDINATOR_LOAD_IN_PROGRESS,
+                    NODE_NOT_AVAILABLE,
+                    THROTTLED ->
+                new OperationError(OperationError.Reason.NOT_ENOUGH_REPLICAS, unverified(operationError));
+            case PRODUCER_FENCED ->
+                new OperationError(OperationError.Reason.INVALID_PRODUCER_EPOCH, operationError.message());
+            default -> operationError;
+        };
+    }
+
+    private String unverified(OperationError operationError) {
+        return "transaction '" + transaction.transactionalId() + "' could not be verified; retry the request: "
+                + operationError.message();
+    }
+}

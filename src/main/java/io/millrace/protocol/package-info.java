@@ -1,8 +1,0 @@
-/**
- * The Kafka wire protocol, built on the generated messages of kafka-clients: framing, headers and encoding. May depend
- * on record.
- */
-@NullMarked
-package io.millrace.protocol;
-
-import org.jspecify.annotations.NullMarked;

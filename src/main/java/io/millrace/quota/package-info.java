@@ -1,8 +1,0 @@
-/**
- * Client quotas: their configuration, resolution for a client, and usage tracking. Names and precedence follow Kafka.
- * May use common.
- */
-@NullMarked
-package io.millrace.quota;
-
-import org.jspecify.annotations.NullMarked;

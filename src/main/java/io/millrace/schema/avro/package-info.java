@@ -1,8 +1,0 @@
-/**
- * Avro support. Apache Avro parses schemas and checks their compatibility. This package converts values to and from
- * JSON in bounded time and memory. Loaded with the first Avro schema. May use schema and common.
- */
-@NullMarked
-package io.millrace.schema.avro;
-
-import org.jspecify.annotations.NullMarked;

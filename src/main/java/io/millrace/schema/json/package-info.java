@@ -1,8 +1,0 @@
-/**
- * JSON Schema support, for drafts 4 to 2020-12. A library validates documents, and this package checks compatibility.
- * Loaded with the first JSON schema. May use schema and common.
- */
-@NullMarked
-package io.millrace.schema.json;
-
-import org.jspecify.annotations.NullMarked;

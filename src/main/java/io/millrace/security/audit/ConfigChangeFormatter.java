@@ -1,0 +1,23 @@
+package io.millrace.security.audit;
+
+import io.millrace.common.config.key.ConfigKey;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Describes config changes. Values are shown only for keys that are known and not sensitive. Stateless. */
+public final class ConfigChangeFormatter {
+    private ConfigChangeFormatter() {}
+
+    /**
+     * Describes one change, such as {@code retention.ms=1000}.
+     *
+     * @param definition empty for an unknown key
+     * @param value null if the config is deleted
+     */
+    public static String of(Optional<ConfigKey> definition, String key, @Nullable String value) {
+        if (value == null) {
+            return key + " unset";
+        }
+        return definition.filter(known -> !known.sensitive()).isPresent() ? key + "=" + value : key + " set";
+    }
+}

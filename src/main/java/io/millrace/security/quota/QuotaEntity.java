@@ -1,0 +1,35 @@
+package io.millrace.security.quota;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The entity to which a quota applies: a user, a client ID, both, or an IP address. Immutable.
+ *
+ * @param names the name for each entity type; empty for the default, which applies to all entities without their own
+ *     quota
+ */
+public record QuotaEntity(Map<QuotaEntityType, Optional<String>> names) {
+    public QuotaEntity {
+        names = Map.copyOf(names);
+    }
+
+    static QuotaEntity of(QuotaEntityType subject, Optional<String> name) {
+        return new QuotaEntity(Map.of(subject, name));
+    }
+
+    static QuotaEntity of(Optional<String> user, Optional<String> client) {
+        return new QuotaEntity(Map.of(QuotaEntityType.USER, user, QuotaEntityType.CLIENT_ID, client));
+    }
+
+    /** Returns a human-readable form, such as {@code user 'ann', client-id (default)}. */
+    public String describe() {
+        return new TreeMap<>(names)
+                .entrySet().stream()
+                        .map(part -> part.getKey().word() + " "
+                                + part.getValue().map(name -> "'" + name + "'").orElse("(default)"))
+                        .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,43 @@
+package io.millrace.security.quota;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A filter for describing quotas. Immutable.
+ *
+ * @param parts the components that an entity must match
+ * @param strict whether the entity must have no other components
+ */
+public record QuotaFilter(Map<QuotaEntityType, Match> parts, boolean strict) {
+    public QuotaFilter {
+        parts = Map.copyOf(parts);
+    }
+
+    /** Matches the names of one entity type. */
+    public sealed interface Match {
+        /** Matches one name. */
+        record Named(String name) implements Match {}
+
+        /** Matches the default entity. */
+        record Default() implements Match {}
+
+        /** Matches any entity of the type. */
+        record Any() implements Match {}
+    }
+
+    /** Returns whether the entity matches this filter. */
+    public boolean takes(QuotaEntity entity) {
+        return (!strict || entity.names().size() == parts.size())
+                && parts.entrySet().stream()
+                        .allMatch(part -> entity.names().containsKey(part.getKey())
+                                && takes(part.getValue(), entity.names().get(part.getKey())));
+    }
+
+    private static boolean takes(Match wanted, Optional<String> name) {
+        if (wanted instanceof Match.Named named) {
+            return name.equals(Optional.of(named.name()));
+        }
+        return wanted instanceof Match.Any || name.isEmpty();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Client quotas: their configuration, resolution for a client, and usage tracking. Names and precedence follow Kafka.
+ * May use common.
+ */
+@NullMarked
+package io.millrace.security.quota;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,75 @@
+package io.millrace.server;
+
+import io.millrace.security.audit.Activity;
+import io.millrace.security.audit.AuditAction;
+import io.millrace.security.audit.AuditKind;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.security.audit.AuditOutcome;
+import io.millrace.security.audit.AuditedApi;
+import io.millrace.security.audit.AuditedCaller;
+import io.millrace.security.audit.EventFile;
+import io.millrace.common.config.AuditConfig;
+import io.millrace.http.cluster.RoutedAppends;
+import io.millrace.security.access.Caller;
+import io.millrace.security.access.Operation;
+import io.millrace.security.access.ResourceKind;
+import io.millrace.monitoring.audit.AuditDelivery;
+import io.millrace.monitoring.audit.FileDelivery;
+import io.millrace.monitoring.audit.TopicDelivery;
+import io.millrace.metadata.service.InternalTopicService;
+import java.util.Optional;
+
+/** Wires the audit log of a broker. Used only during broker startup. */
+final class AuditLogWiring {
+    private static final AuditedApi START = ofNode(Activity.NODE_STARTED, "start");
+    private static final AuditedApi STOP = ofNode(Activity.NODE_STOPPED, "stop");
+
+    private final BrokerContext node;
+    private final AuditLog trail;
+
+    AuditLogWiring(BrokerContext node, AuditLog trail) {
+        this.node = node;
+        this.trail = trail;
+    }
+
+    private static AuditedApi ofNode(Activity activity, String name) {
+        return new AuditedApi(AuditKind.ADMIN, activity, name, Operation.ALL, ResourceKind.CLUSTER, "node");
+    }
+
+    /** Starts writing audit events. The last event records the broker's shutdown. */
+    void start(RoutedAppends appends, InternalTopicService topics) {
+        appends.serve().await(); // Other brokers may write their audit log to the topic even if this one does not.
+        if (!trail.isOn()) {
+            return;
+        }
+        AuditConfig config = node.config().audit();
+        Optional<TopicDelivery> toTopic = trail.toTopic()
+                .map(events -> new TopicDelivery(
+                        events,
+                        topics,
+                        node.config().groups().offsetsTopic(),
+                        appends::append,
+                        node.nodeId(),
+                        node.clock()));
+        Optional<FileDelivery> toFile = trail.toFile()
+                .map(events -> new FileDelivery(
+                        events,
+                        new EventFile(config.file().orElseThrow(), config.maxFileBytes(), config.maxFiles()),
+                        node.clock()));
+        AuditDelivery delivery = new AuditDelivery(node.vertx(), trail, toTopic, toFile);
+        delivery.start();
+        node.steps().done("the audit log", () -> {
+            note(trail, STOP, node.nodeId());
+            delivery.stop().await();
+        });
+    }
+
+    static void noteStart(AuditLog trail, int nodeId) {
+        note(trail, START, nodeId);
+    }
+
+    private static void note(AuditLog trail, AuditedApi what, int nodeId) {
+        AuditedCaller node = new AuditedCaller(new Caller("Node:" + nodeId, "127.0.0.1"), "", false, "");
+        trail.note(node, new AuditAction(what, Integer.toString(nodeId), AuditOutcome.DONE), "");
+    }
+}

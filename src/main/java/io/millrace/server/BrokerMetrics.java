@@ -1,0 +1,133 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.MinInsyncReplicas;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.feature.mirror.runtime.MirrorMetrics;
+import io.millrace.kafka.net.KafkaEndpoint;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.monitoring.FlushMetrics;
+import io.millrace.monitoring.GroupMetrics;
+import io.millrace.monitoring.KeyRanking;
+import io.millrace.monitoring.LocalReplicas;
+import io.millrace.monitoring.LogTimes;
+import io.millrace.monitoring.NodeHistory;
+import io.millrace.monitoring.NodeTotals;
+import io.millrace.monitoring.PartitionInstances;
+import io.millrace.monitoring.PartitionMetrics;
+import io.millrace.monitoring.PartitionQueueMetrics;
+import io.millrace.monitoring.ProcessMetrics;
+import io.millrace.monitoring.QuorumStatus;
+import io.millrace.monitoring.ReplicaMetrics;
+import io.millrace.monitoring.RequestMetrics;
+import io.millrace.monitoring.TrafficMetrics;
+import io.millrace.monitoring.UnavailablePartitions;
+import io.millrace.log.directory.LogManager;
+import io.millrace.feature.iceberg.runtime.TableMetrics;
+import io.millrace.monitoring.prometheus.EventLoopLag;
+import io.millrace.feature.tiering.runtime.TieredStorageMetrics;
+import java.util.List;
+
+/** Wires the metrics of a broker. Used only during broker startup. */
+final class BrokerMetrics {
+    private final BrokerContext node;
+    private final NodeMetadata metadata;
+    private final ClusterView cluster;
+    private final HostedPartitions directory;
+    private final BlockingPool coldReads;
+    private final PartitionVerticles partitions;
+    private final MinInsyncReplicas minInsyncReplicas;
+    private final ReplicaMetrics replicas;
+
+    BrokerMetrics(BrokerContext node, NodeMetadata metadata, NodePartitions partitions) {
+        this.node = node;
+        this.metadata = metadata;
+        this.cluster = metadata.controller();
+        this.directory = partitions.open().directory();
+        this.coldReads = partitions.open().coldReads();
+        this.partitions = partitions.owners();
+        this.minInsyncReplicas = new MinInsyncReplicas(node.config(), cluster);
+        this.replicas =
+                new ReplicaMetrics(cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId());
+    }
+
+    private QuorumStatus quorum() {
+        ClusterImage image = cluster.image();
+        return QuorumStatus.of(
+                image,
+                node.foundation()
+                        .cluster()
+                        .map(part -> part.membership().members().keySet())
+                        .orElse(image.brokers().keySet()));
+    }
+
+    /** Counts ISR changes, starting with the first image. */
+    void follow() {
+        metadata.tell(replicas);
+    }
+
+    List<MetricsSource> sources(KafkaEndpoint endpoint, NodeServices services, BrokerDiagnostics insight) {
+        LogManager logs = node.foundation().logs();
+        EventLoopLag lag = new EventLoopLag(node.clock());
+        lag.watch(node.vertx(), node.config().networkInstances());
+        int series = node.config().http().metricsPartitions();
+        return List.of(
+                new GroupMetrics(
+                        services.insight(),
+                        () -> UnavailablePartitions.of(cluster.image(), quorum()),
+                        series * 20,
+                        series * 20),
+                new MirrorMetrics(services.mirrors(), series * 20),
+                new TableMetrics(services.tables()::standings, series * 20),
+                services.letters().meters(),
+                services.letters().acknowledgements(),
+                new PartitionQueueMetrics(insight.instances()),
+                new TrafficMetrics(directory, series),
+                replicas,
+                new PartitionMetrics(
+                        cluster, this::quorum, directory, minInsyncReplicas::applyAsInt, node.nodeId(), series * 20),
+                new FlushMetrics(partitions.flushes()),
+                new RequestMetrics(endpoint.requests(), endpoint::connectionCount, endpoint::requestBytes),
+                KafkaListeners.memoryFigures(endpoint),
+                out -> offlineDirectories(out, logs),
+                services.clients(),
+                services.disks(),
+                new TieredStorageMetrics(services.tiering(), directory, node.clock()),
+                services.trail(),
+                new ProcessMetrics(),
+                lag);
+    }
+
+    private static void offlineDirectories(Exposition out, LogManager logs) {
+        out.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Number of offline log directories")
+                .sample(logs.directories().stream()
+                        .filter(directory -> directory.offlineReason().isPresent())
+                        .count());
+    }
+
+    /** Creates the monitoring view of this broker and starts recording its history. */
+    BrokerDiagnostics insight(KafkaEndpoint endpoint) {
+        NodeHistory history = new NodeHistory(
+                node.clock(),
+                directory,
+                node.foundation().logs(),
+                coldReads,
+                endpoint.requests(),
+                partitions.flushes());
+        Runnable end = history.start(node.vertx());
+        node.steps().done("the metrics history", end::run);
+        return new BrokerDiagnostics(
+                new NodeTotals(directory, endpoint.requests(), partitions.flushes()),
+                history,
+                new LocalReplicas(directory, coldReads),
+                new LogTimes(directory, coldReads),
+                new KeyRanking(directory, coldReads),
+                new PartitionInstances(partitions),
+                this::quorum);
+    }
+}

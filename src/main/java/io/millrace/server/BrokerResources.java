@@ -1,0 +1,32 @@
+package io.millrace.server;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.Membership;
+import io.millrace.cluster.tls.MemberSockets;
+import io.millrace.log.directory.LogManager;
+import io.vertx.core.Vertx;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The core resources that the rest of a broker is built on: event loops, metadata and logs. Immutable.
+ *
+ * @param cluster this broker's cluster membership; empty on a standalone broker
+ */
+record BrokerResources(Vertx vertx, ClusterStore store, LogManager logs, Optional<ClusterPart> cluster) {
+    /**
+     * The resources of a clustered broker.
+     *
+     * @param registration the broker registration of this process
+     * @param host the address at which other brokers reach this one
+     * @param sockets TLS for inter-broker sockets; empty if they use plaintext
+     * @param leave see {@link ClusterLink#leave}
+     */
+    record ClusterPart(
+            BrokerRegistration registration,
+            Membership membership,
+            String host,
+            Optional<MemberSockets> sockets,
+            Consumer<String> leave) {}
+}

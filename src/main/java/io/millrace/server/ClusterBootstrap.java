@@ -1,0 +1,172 @@
+package io.millrace.server;
+
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.BrokerDecisions;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.RegisterBroker;
+import io.millrace.metadata.controller.RegisterBroker.PreviousStop;
+import io.millrace.common.Clock;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.server.address.ClusterAddress;
+import io.millrace.server.address.Endpoints;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.DirectoryContents;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.StorageException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Bootstraps a clustered broker: registers it with the state of its disks, opens its logs, and removes the logs that
+ * were reassigned or deleted while it was down. Confined to the startup thread.
+ */
+final class ClusterBootstrap {
+    private static final Logger log = LoggerFactory.getLogger(ClusterBootstrap.class);
+
+    private final BrokerConfig config;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final HeapBudget heap;
+    private final ClusterLink link;
+    private final ClusterStore store;
+    private final StartupCommits commits;
+
+    ClusterBootstrap(BrokerConfig config, Clock clock, RandomGenerator random, HeapBudget heap, ClusterLink link) {
+        this.heap = heap;
+        this.config = config;
+        this.clock = clock;
+        this.random = random;
+        this.link = link;
+        this.store = link.store();
+        this.commits = new StartupCommits(store, config.nodeId());
+    }
+
+    /**
+     * Registers the broker and opens its logs.
+     *
+     * @param own this broker's cluster address; its name is advertised for listeners that have no host
+     * @throws IOException with a user-facing message, if the directories belong to another cluster or broker, or there
+     *     is no majority
+     */
+    BrokerResources found(ClusterAddress own, StartupSteps steps) throws IOException {
+        BrokerRegistration registration = register(own.name());
+        LogManager logs = LogManager.open(
+                config,
+                new MetadataStartup(config, store)::topicConfig,
+                clock,
+                heap,
+                Optional.of(store.state().image().clusterId()));
+        steps.done("the logs", logs::close);
+        removeStrays(logs);
+        IncompleteReplicas damaged = new IncompleteReplicas(config.nodeId(), logs);
+        commits.commit(damaged::withdraw);
+        damaged.cut(store.state());
+        return new BrokerResources(
+                link.vertx(),
+                store,
+                logs,
+                Optional.of(new BrokerResources.ClusterPart(
+                        registration, link.membership(), own.host(), link.sockets(), link.leave())));
+    }
+
+    private BrokerRegistration register(String ownHost) throws IOException {
+        DirectoryContents contents = DirectoryContents.look(config.logDirs(), config.nodeId());
+        String freshId = TopicId.random(random).toString();
+        BrokerDecisions decisions = new BrokerDecisions(config);
+        List<String> lost = new ArrayList<>();
+        Outcome<BrokerRegistration> outcome = commits.commit(state -> {
+            RegisterBroker start = start(state, contents, freshId, ownHost);
+            lost.clear();
+            lost.addAll(BrokerDecisions.lostBy(state, start));
+            return decisions.register(state, start);
+        });
+        if (outcome instanceof Outcome.Refused<BrokerRegistration> refused) {
+            throw new StorageException(refused.refusal().message());
+        }
+        BrokerRegistration registered = ((Outcome.Done<BrokerRegistration>) outcome).value();
+        log.info(
+                "Registered as broker {} in cluster {} with broker epoch {}",
+                config.nodeId(),
+                store.state().image().clusterId(),
+                registered.brokerEpoch());
+        if (!lost.isEmpty()) {
+            log.warn(
+                    "The cluster was restored, and this broker is starting with new log directories. {} had no"
+                            + " replica on another broker and will start empty. Remote segments of tiered topics remain"
+                            + " readable. All other records are lost, including those of compacted topics",
+                    DisplayFormat.names(lost));
+        }
+        return registered;
+    }
+
+    private RegisterBroker start(ClusterState state, DirectoryContents contents, String freshId, String ownHost) {
+        String forNewOnes = state.image().clusterId().isEmpty() ? freshId : "";
+        PreviousStop previousStop = contents.clusterId().isEmpty()
+                ? PreviousStop.NONE
+                : contents.stoppedCleanly() ? PreviousStop.CLEAN : PreviousStop.CRASHED;
+        return new RegisterBroker(
+                config.nodeId(),
+                link.incarnation(),
+                contents.clusterId().orElse(forNewOnes),
+                Endpoints.amongOthers(config, ownHost),
+                config.rack(),
+                previousStop);
+    }
+
+    private void removeStrays(LogManager logs) throws IOException {
+        ClusterState state = store.state();
+        for (PartitionLog found : List.copyOf(logs.logs())) {
+            if (!found.topicId().equals(TopicId.ZERO)) {
+                remove(logs, state, found);
+            }
+        }
+        logs.settleDeletions();
+        commits.commit(now -> new Decision<>(cleared(now), true));
+    }
+
+    private void remove(LogManager logs, ClusterState state, PartitionLog found) throws IOException {
+        Optional<TopicRegistration> topic = state.image().topic(found.topicId());
+        boolean givenAway = topic.isPresent() && !isHere(topic.get(), found);
+        if (givenAway || state.deletedTopics().containsKey(found.topicId())) {
+            log.info("Removed {}, which was deleted or reassigned while this broker was down", found.topicPartition());
+            logs.delete(found.topicPartition());
+        } else if (topic.isEmpty()) {
+            log.warn(
+                    "Ignoring {} in {}: its topic ID {} has never existed in this cluster. The files are left"
+                            + " unchanged",
+                    found.topicPartition(),
+                    found.directory(),
+                    found.topicId());
+        }
+    }
+
+    private boolean isHere(TopicRegistration topic, PartitionLog found) {
+        int partition = found.topicPartition().partition();
+        return partition < topic.partitions().size()
+                && topic.partitions().get(partition).replicas().contains(config.nodeId());
+    }
+
+    private List<MetadataChange> cleared(ClusterState state) {
+        List<MetadataChange> cleared = new ArrayList<>();
+        state.deletedTopics().forEach((id, holders) -> {
+            if (holders.contains(config.nodeId())) {
+                cleared.add(new DeletedTopicCleared(id, config.nodeId()));
+            }
+        });
+        return cleared;
+    }
+}

@@ -1,0 +1,40 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.feature.queues.dlq.DeadLetterMetrics;
+import io.millrace.feature.queues.dlq.DeadLetterTopics;
+import io.millrace.feature.queues.dlq.DeadLetterWriter;
+import io.millrace.http.cluster.RoutedAppends;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.partition.service.ProduceService;
+import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.metadata.service.TopicService;
+import io.millrace.feature.queues.partition.AcknowledgementMetrics;
+
+/** The components of a broker that write DLQ records and count share consumer acknowledgements. Immutable. */
+record DeadLetterServices(
+        DeadLetterTopics topics,
+        DeadLetterWriter letters,
+        DeadLetterMetrics meters,
+        RaisedAlerts alerts,
+        AcknowledgementMetrics acknowledgements) {
+    static DeadLetterServices open(
+            BrokerContext node,
+            ClusterView cluster,
+            PeerCalls peers,
+            TopicService topics,
+            ConfigService configs,
+            ProduceService produce) {
+        RoutedAppends appends = RoutedAppends.ofNodes(produce, cluster, peers, node.nodeId());
+        appends.serve().await();
+        DeadLetterTopics places = new DeadLetterTopics(cluster, topics, configs);
+        DeadLetterMetrics meters = new DeadLetterMetrics();
+        return new DeadLetterServices(
+                places,
+                new DeadLetterWriter(places, appends::append, node.clock(), meters),
+                meters,
+                new RaisedAlerts(node.vertx(), node.clock()),
+                new AcknowledgementMetrics());
+    }
+}

@@ -1,0 +1,126 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.GroupConfig;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.group.GroupCoordinator;
+import io.millrace.coordinator.group.event.GroupEvent;
+import io.millrace.coordinator.group.event.GroupEventCodec;
+import io.millrace.coordinator.group.common.GroupSettings;
+import io.millrace.coordinator.group.common.MigrationPolicy;
+import io.millrace.coordinator.group.monitor.AlertRules;
+import io.millrace.coordinator.runtime.CoordinatorHosting;
+import io.millrace.coordinator.runtime.CoordinatorKind;
+import io.millrace.coordinator.group.service.DeletedTopicOffsets;
+import io.millrace.coordinator.group.service.GroupMonitor;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.HostedGroupService;
+import io.millrace.coordinator.group.service.ImageGroupTimings;
+import io.millrace.coordinator.group.service.ImageStreamsSettings;
+import io.millrace.coordinator.group.service.ImageTopicCatalog;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.coordinator.transaction.service.GroupTransactionMarkers;
+import io.millrace.coordinator.transaction.service.OffsetTransactionEffects;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+
+/** Wires the group coordinator of a broker. Used only during broker startup. */
+final class GroupCoordination {
+    private final Vertx vertx;
+    private final Clock clock;
+    private final GroupConfig config;
+    private final HeapBudget heap;
+    private final ImageTopicCatalog topics = new ImageTopicCatalog();
+    private final ImageGroupTimings timings;
+    private final ImageStreamsSettings streams;
+    private final CoordinatorHosting<GroupEvent> hosting;
+
+    GroupCoordination(
+            BrokerContext node, ShardHosts hosts, TransactionVerification transactions, ShareCoordination shares) {
+        BrokerConfig config = node.config();
+        this.vertx = node.vertx();
+        this.clock = node.clock();
+        this.heap = node.heap();
+        this.config = config.groups();
+        this.timings = new ImageGroupTimings(config);
+        this.streams = new ImageStreamsSettings(config);
+        GroupSettings settings = settings(this.config, config.shares().maxSize(), config.maxStreamsSize());
+        CoordinatorHeap ofShards =
+                new CoordinatorHeap(heap.account(HeapUse.GROUPS), GroupCoordinator.RESERVED_PERCENT, node.clock());
+        CoordinatorKind<GroupEvent> kind = new CoordinatorKind<>(
+                InternalTopics.CONSUMER_OFFSETS,
+                () -> new GroupCoordinator(
+                        settings, timings, shares.settings(), streams, topics, node.random(), ofShards),
+                new GroupEventCodec(),
+                shares.effects(new OffsetTransactionEffects(transactions)),
+                this.config.commitTimeoutMs(),
+                this.config.loadBufferBytes());
+        this.hosting = hosts.of(kind);
+        hosting.reserveForFailover(ofShards);
+    }
+
+    private static GroupSettings settings(GroupConfig config, int maxShareSize, int maxStreamsSize) {
+        return new GroupSettings(
+                new GroupSettings.Classic(
+                        config.minSessionTimeoutMs(),
+                        config.maxSessionTimeoutMs(),
+                        config.initialRebalanceDelayMs(),
+                        config.maxSize()),
+                new GroupSettings.Consumer(
+                        config.consumerProtocol().maxSize(),
+                        MigrationPolicy.of(config.consumerProtocol().migrationPolicy())),
+                new GroupSettings.Offsets(
+                        config.offsetMetadataMaxBytes(),
+                        config.offsetsRetentionMs(),
+                        config.offsetsRetentionCheckIntervalMs()),
+                new GroupSettings.Share(maxShareSize),
+                new GroupSettings.Streams(maxStreamsSize));
+    }
+
+    /** Returns the image listeners, to be registered in this order after partition hosting. */
+    List<ImageListener> listeners() {
+        return List.of(topics, timings, streams, hosting, new DeletedTopicOffsets(hosting.directory()));
+    }
+
+    Future<Void> start() {
+        return hosting.start(config.coordinatorInstances());
+    }
+
+    Future<Void> stop() {
+        return hosting.stop();
+    }
+
+    /** Creates the group monitor without starting it. */
+    GroupMonitor watch(GroupService service, LogViews logs, RaisedAlerts raised) {
+        GroupConfig.Alerts alerts = config.alerts();
+        AlertRules rules = new AlertRules(
+                alerts.lagRecords(),
+                alerts.ownerlessMs(),
+                alerts.retentionMs(),
+                alerts.rebalancesPerHour(),
+                alerts.clearMs(),
+                alerts.stalledMs());
+        return new GroupMonitor(vertx, clock, service, hosting.directory(), logs, rules, raised, heap.maxHeapBytes());
+    }
+
+    /**
+     * Wraps {@code logs} so that markers which complete transactional offset commits go through the group coordinator.
+     */
+    TransactionMarkers markers(TransactionMarkers logs) {
+        return new GroupTransactionMarkers(logs, hosting.directory());
+    }
+
+    GroupService service(ClusterView cluster) {
+        return new HostedGroupService(hosting.directory(), cluster);
+    }
+}

@@ -1,0 +1,130 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterStore;
+import io.millrace.cluster.hazelcast.ClusterSettings;
+import io.millrace.cluster.hazelcast.HazelcastClusterStore;
+import io.millrace.cluster.hazelcast.HazelcastNode;
+import io.millrace.cluster.hazelcast.KnownPeersFile;
+import io.millrace.cluster.hazelcast.RegisterMode;
+import io.millrace.metadata.log.FileMetadataLog;
+import io.millrace.common.Clock;
+import io.millrace.common.ListenException;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.kafka.net.GuardedTransport;
+import io.millrace.cluster.tls.MemberSockets;
+import io.millrace.cluster.tls.MemberTransport;
+import io.millrace.kafka.net.memory.ConnectionCapacity;
+import io.millrace.server.address.ClusterAddress;
+import io.millrace.server.port.InterBrokerTls;
+import io.millrace.security.tls.SocketPurpose;
+import io.millrace.log.directory.DirectoryContents;
+import io.millrace.log.directory.RestoreDirectories;
+import io.millrace.monitoring.prometheus.Telemetry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.EventBusOptions;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Connects a broker to its cluster through Hazelcast. Confined to the startup thread. */
+final class HazelcastLink {
+    /**
+     * The timeout for an event bus connection that does not open or carries no traffic. The OS retries with exponential
+     * backoff, so without it brokers would stay silent after a network partition for as long again as it lasted.
+     */
+    private static final int CONNECT_MS = 2_000;
+
+    private static final int PING_MS = 3_000;
+    private static final int PONG_MS = 5_000;
+
+    private HazelcastLink() {}
+
+    /**
+     * Joins the cluster and waits for its metadata, which requires a majority of the registered brokers.
+     *
+     * @param telemetry collects Vert.x metrics
+     * @param beforeMetadata starts what must run during that wait
+     * @param onWaiting receives a supplier of the reason for the wait
+     * @param onLost called with the reason when only a restart can reconnect this broker, possibly during this call
+     * @throws IOException with a user-facing message
+     */
+    static ClusterLink open(
+            BrokerConfig config,
+            ClusterAddress own,
+            Clock clock,
+            RandomGenerator random,
+            StartupSteps steps,
+            Telemetry telemetry,
+            ConnectionCapacity connections,
+            Consumer<Vertx> beforeMetadata,
+            Consumer<Supplier<String>> onWaiting,
+            Consumer<String> onLost)
+            throws IOException {
+        RestoreDirectories.requireFinished(config.logDirs());
+        DirectoryContents.look(config.logDirs(), config.nodeId()); // Fail before the other brokers see this one.
+        Optional<InterBrokerTls> secured = InterBrokerTls.of(config, own, clock);
+        FileMetadataLog journal = FileMetadataLog.open(config.logDirs().get(0));
+        steps.done("the metadata log", journal::close);
+        UUID incarnation = new UUID(random.nextLong(), random.nextLong());
+        KnownPeersFile met = KnownPeersFile.in(config.logDirs().get(0));
+        HazelcastNode node = HazelcastNode.start(
+                new ClusterSettings(
+                        config.nodeId(),
+                        incarnation,
+                        config.cluster().name(),
+                        own.host(),
+                        own.port(),
+                        config.cluster().nodes(),
+                        config.cluster().hazelcast(),
+                        secured.map(InterBrokerTls::members),
+                        RegisterMode.of(journal.tail()),
+                        Optional.of(met)),
+                clock);
+        steps.done("cluster membership", node::close);
+        node.restartWanted().onSuccess(onLost::accept);
+        VertxOptions options = EventLoops.options(config);
+        EventBusOptions eventBus = options.getEventBusOptions()
+                .setHost(own.host())
+                .setPort(config.cluster().messagesPort());
+        Optional<MemberSockets> sockets = secured.map(InterBrokerTls::sockets);
+        eventBus.setTcpUserTimeout(SocketPurpose.BETWEEN_NODES.userTimeout())
+                .setConnectTimeout(CONNECT_MS)
+                .setClusterPingInterval(PING_MS)
+                .setClusterPingReplyInterval(PONG_MS);
+        sockets.ifPresent(known -> node.announceTls(eventBus, known::isSecured));
+        Vertx vertx = node.awaitJoined(telemetry
+                .vertx(options)
+                .withTransport(sockets.<GuardedTransport>map(known -> new MemberTransport(known, connections))
+                        .orElseGet(() -> new GuardedTransport(connections)))
+                .withClusterManager(node.clusterManager())
+                .buildClustered()
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof IOException
+                                ? new ListenException(
+                                        own.host() + ":" + eventBus.getPort() + " for inter-broker messages",
+                                        "cluster.messages.port=",
+                                        failure)
+                                : failure)));
+        steps.done("the event loops", () -> close(vertx, node));
+        secured.ifPresent(known -> known.watch(vertx));
+        node.keepWithinReach(vertx);
+        beforeMetadata.accept(vertx);
+        ClusterStore store =
+                HazelcastClusterStore.open(vertx, node, journal, config.nodeId(), clock, random, onWaiting);
+        steps.done("the metadata store", store::close);
+        node.noteWhoIsMet(vertx, met, () -> store.state().image().brokers().keySet());
+        return new ClusterLink(
+                vertx, store, node.membership(), incarnation, sockets, why -> node.endAndRestart(vertx, why));
+    }
+
+    /** A broker that was dropped from its cluster cannot leave gracefully, but everything it runs must still stop. */
+    private static void close(Vertx vertx, HazelcastNode node) {
+        Future<Void> closed = vertx.close();
+        (node.restartWanted().isComplete() ? closed.otherwiseEmpty() : closed).await();
+    }
+}

@@ -1,0 +1,240 @@
+package io.millrace.server;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.cluster.hazelcast.HazelcastClusterStore;
+import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapBudget;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.HttpConfig;
+import io.millrace.http.HealthCheck;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.RouteTable;
+import io.millrace.http.access.HttpAccess;
+import io.millrace.http.admin.HealthMetrics;
+import io.millrace.http.admin.MetricsResource;
+import io.millrace.http.server.HttpAuthMechanisms;
+import io.millrace.http.server.HttpServerState;
+import io.millrace.http.server.HttpTls;
+import io.millrace.http.server.HttpVerticle;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.kafka.net.TlsPort;
+import io.millrace.server.memory.HeapReport;
+import io.millrace.server.port.PortSecurity;
+import io.millrace.server.port.UnauthenticatedPorts;
+import io.millrace.security.login.ListenerUserDirectory;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.metadata.service.UserService;
+import io.millrace.log.directory.LogManager.LogDirState;
+import io.millrace.monitoring.prometheus.Telemetry;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Wires the HTTP server of a broker. It listens from early in startup and reports what the broker is waiting for. The
+ * routes are enabled when the broker is ready. Confined to the threads that start and stop the broker.
+ */
+final class HttpApi {
+    private static final Logger log = LoggerFactory.getLogger(HttpApi.class);
+
+    private final BrokerConfig config;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final HttpConfig http;
+    private final PortSecurity security;
+    private final HeapReport heapReport;
+    private final Optional<HttpTls> tls;
+    private final HttpServerState gate = new HttpServerState();
+    private final HttpMemory memory;
+    private final List<HttpVerticle> servers = new ArrayList<>();
+    private final Optional<HttpVerticle> registry;
+    private List<Future<String>> listening = List.of();
+
+    HttpApi(
+            BrokerConfig config,
+            PortSecurity security,
+            HeapBudget heap,
+            HeapReport heapReport,
+            Clock clock,
+            RandomGenerator random)
+            throws IOException {
+        this.random = random;
+        this.config = config;
+        this.clock = clock;
+        this.http = config.http();
+        this.security = security;
+        this.heapReport = heapReport;
+        this.tls = security.ofHttp(this::renew);
+        this.memory = new HttpMemory(http.maxBufferedBytes(), heap);
+        this.registry = http.ofRegistry().map(port -> new HttpVerticle(port, tls, gate, memory));
+    }
+
+    /** Starts listening, without blocking. */
+    void listen(Vertx vertx) {
+        if (!http.enabled()) {
+            return;
+        }
+        gate.close("the broker is starting");
+        Stream.generate(() -> new HttpVerticle(http, tls, gate, memory))
+                .limit(http.instances())
+                .forEach(servers::add);
+        registry.ifPresent(servers::add);
+        // Start the listeners together, since they may share one random port. They stop with the event loops.
+        Future<Boolean> loaded =
+                tls.isPresent() ? vertx.executeBlocking(TlsPort::isNative, false) : Future.succeededFuture(false);
+        listening = servers.stream()
+                .map(server -> loaded.compose(ready -> vertx.deployVerticle(server)))
+                .toList();
+    }
+
+    /**
+     * Makes the health endpoint of a starting broker report what it is waiting for.
+     *
+     * @param metadata supplies the reason why the cluster metadata is not available yet, as a sentence fragment; empty
+     *     once it is
+     */
+    void tellOfWaiting(Supplier<String> metadata) {
+        gate.close(() -> {
+            String obstacle = metadata.get();
+            return obstacle.isEmpty()
+                    ? "the broker is starting: loading logs"
+                    : "the broker is waiting for the cluster metadata: " + obstacle;
+        });
+    }
+
+    private void renew(HttpTls keys) {
+        Stream.concat(Stream.of(servers.get(0)), registry.stream())
+                .forEach(server -> server.renew(keys)
+                        .onFailure(failure -> log.error("HTTP: failed to apply the new TLS certificate", failure)));
+    }
+
+    /**
+     * Waits until each listener has started or failed. Otherwise a startup that fails early would stop the event loops
+     * while listeners are still starting.
+     */
+    void settle() {
+        Future.join(listening).otherwiseEmpty().await(); // open() reports the failure, if startup gets that far.
+    }
+
+    /**
+     * Starts serving requests, both from clients (if there is an HTTP port) and forwarded by other brokers. Because of
+     * forwarding, every broker builds the routes.
+     *
+     * @return the addresses to display; empty if HTTP is disabled
+     * @throws io.millrace.common.ListenException with a user-facing message
+     */
+    List<String> open(
+            BrokerResources base,
+            NodeServices services,
+            BrokerDiagnostics insight,
+            Telemetry telemetry,
+            List<MetricsSource> figures) {
+        Future.all(listening).await();
+        List<MetricsSource> sources = new ArrayList<>(figures);
+        sources.add(heapReport);
+        List<HealthCheck> openPorts =
+                UnauthenticatedPorts.checks(config); // Computed once, because it may need DNS lookups.
+        Supplier<List<HealthCheck>> health = () -> health(base, services, openPorts);
+        RouteTable routes = new HttpRoutes(config, clock, random, memory, services, insight)
+                .table(
+                        base.vertx(),
+                        Peers.of(base, config.nodeId()),
+                        metrics(base.vertx(), telemetry, sources, health),
+                        health,
+                        gate::isOpen);
+        UserService accounts = new UserService(services.metadata(), services.cluster());
+        HttpAuthMechanisms users = HttpAuthMechanisms.of(
+                        new ListenerUserDirectory(accounts::users, security.passwords(config)),
+                        security.issuerOfHttp(),
+                        accounts::endSessions,
+                        clock)
+                .with(security.signIn(), accounts::shareSecret);
+        HttpAccess access = new HttpAccess(services.access(), http.metricsOpen() ? Set.of("/metrics") : Set.of());
+        gate.limit(services.quotas());
+        gate.note(services.trail());
+        gate.open(routes, health, users, access);
+        return http.enabled() ? addresses() : List.of();
+    }
+
+    /** Returns the route table, or empty while requests are not being served. */
+    Optional<RouteTable> routes() {
+        return gate.routes();
+    }
+
+    private List<String> addresses() {
+        List<String> addresses = new ArrayList<>();
+        addresses.add((tls.isPresent() ? "https " : "http ") + http.host() + ":"
+                + servers.get(0).boundPort() + UnauthenticatedPorts.markOfHttp(config));
+        registry.ifPresent(server -> addresses.add("schema registry " + http.host() + ":" + server.boundPort()));
+        return addresses;
+    }
+
+    /** JVM metrics are bound in the background, so only a very early scrape has to wait for them. */
+    private static MetricsResource metrics(
+            Vertx vertx, Telemetry telemetry, List<MetricsSource> figures, Supplier<List<HealthCheck>> health) {
+        List<MetricsSource> all = new ArrayList<>(figures);
+        all.add(new HealthMetrics(health));
+        Future<Void> bound = vertx.executeBlocking(
+                () -> {
+                    telemetry.bind(all);
+                    return null;
+                },
+                false);
+        return new MetricsResource(vertx, bound, telemetry::scrape);
+    }
+
+    private List<HealthCheck> health(BrokerResources base, NodeServices services, List<HealthCheck> openPorts) {
+        List<HealthCheck> checks = new ArrayList<>();
+        for (LogDirState directory : base.logs().directories()) {
+            checks.add(directory
+                    .offlineReason()
+                    .map(reason -> new HealthCheck(
+                            "log dir",
+                            false,
+                            directory.path() + " is offline: " + reason,
+                            "a log directory is offline: see the broker log for details"))
+                    .orElseGet(() -> {
+                        String state = " is online" + room(directory, services);
+                        return new HealthCheck("log dir", true, directory.path() + state, "a log directory" + state);
+                    }));
+        }
+        if (base.store() instanceof HazelcastClusterStore store) {
+            String obstacle = store.waitingFor();
+            checks.add(new HealthCheck(
+                    "metadata",
+                    obstacle.isEmpty(),
+                    obstacle.isEmpty() ? "is writable" : "is unavailable: " + obstacle));
+        }
+        BrokerRegistration own = services.cluster().image().brokers().get(config.nodeId());
+        boolean active = own != null && own.active();
+        checks.add(new HealthCheck(
+                "registration", active, "this broker is " + (own == null ? "not registered" : own.state())));
+        checks.addAll(heapReport.checks());
+        checks.addAll(openPorts);
+        checks.addAll(security.checks());
+        return checks;
+    }
+
+    /** A broker that rejects produce requests is still ready, because it serves consumers. */
+    private static String room(LogDirState directory, NodeServices services) {
+        return services.disks()
+                .reserve()
+                .of(directory.path())
+                .map(room -> "; " + room.describe())
+                .orElse("");
+    }
+
+    /** Stops serving requests and reports that the broker is shutting down. */
+    void close() {
+        gate.close("the broker is shutting down");
+    }
+}

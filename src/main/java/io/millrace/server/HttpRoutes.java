@@ -1,0 +1,271 @@
+package io.millrace.server;
+
+import io.millrace.cli.terminal.BuildVersion;
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.http.HealthCheck;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.OpenApi;
+import io.millrace.http.RouteTable;
+import io.millrace.http.admin.ClusterStream;
+import io.millrace.http.admin.MetricsResource;
+import io.millrace.http.proxy.ProduceResource;
+import io.millrace.http.proxy.RecordResource;
+import io.millrace.http.proxy.TopicResource;
+import io.millrace.http.proxy.TopicViews;
+import io.millrace.http.cluster.ForwardedRequests;
+import io.millrace.http.cluster.RoutedAppends;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.http.cluster.RoutedShares;
+import io.millrace.http.cluster.ScatterGather;
+import io.millrace.http.console.ConsoleRoutes;
+import io.millrace.http.consumers.ConsumerHub;
+import io.millrace.http.consumers.ConsumerResource;
+import io.millrace.http.consumers.InternalConsumerClient;
+import io.millrace.http.decoding.RecordEncoder;
+import io.millrace.feature.iceberg.http.CatalogResource;
+import io.millrace.feature.iceberg.http.FileResource;
+import io.millrace.feature.iceberg.http.TableKeys;
+import io.millrace.feature.iceberg.http.TableResource;
+import io.millrace.feature.iceberg.http.TableSchemaAccess;
+import io.millrace.feature.queues.http.dlq.DeadLetterRoutes;
+import io.millrace.http.records.RecordProducer;
+import io.millrace.feature.schemas.http.SchemaResource;
+import io.millrace.feature.search.query.RecordLookup;
+import io.millrace.feature.search.query.SearchResource;
+import io.millrace.feature.queues.http.share.ShareGroupResource;
+import io.millrace.http.stream.BulkResource;
+import io.millrace.http.stream.TopicStreamResource;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.partition.service.ThrottledProduceService;
+import io.millrace.monitoring.BrokerDiagnostics;
+import io.millrace.metadata.service.TopicAutoCreation;
+import io.millrace.metadata.service.UserService;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Builds the HTTP route table of a broker. Used only during broker startup. */
+final class HttpRoutes {
+    private static final long NODE_TIMEOUT_MS = 5_000;
+
+    /** Searches use at most one CPU, leaving the others to produce and fetch traffic. */
+    private static final int SEARCH_THREADS = 1;
+
+    private final BrokerConfig config;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final HttpMemory memory;
+    /** The services for read requests. */
+    private final NodeServices services;
+    /** The services for mutating requests. They reject every change if the HTTP API is read-only. */
+    private final NodeServices changing;
+
+    private final BrokerDiagnostics insight;
+
+    HttpRoutes(
+            BrokerConfig config,
+            Clock clock,
+            RandomGenerator random,
+            HttpMemory memory,
+            NodeServices services,
+            BrokerDiagnostics insight) {
+        this.insight = insight;
+        this.random = random;
+        this.config = config;
+        this.clock = clock;
+        this.memory = memory;
+        this.services = services;
+        this.changing = config.http().readOnly() ? services.readOnly() : services;
+    }
+
+    RouteTable table(
+            Vertx vertx,
+            PeerCalls peers,
+            MetricsResource metrics,
+            Supplier<List<HealthCheck>> health,
+            BooleanSupplier serves) {
+        int nodeId = config.nodeId();
+        RoutedAppends appends = new RoutedAppends(
+                new ThrottledProduceService(changing.data().produce(), vertx), services.cluster(), peers, nodeId);
+        RoutedReads reads = new RoutedReads(services.data().fetch(), services.cluster(), peers, nodeId, clock);
+        RoutedOffsets offsets = new RoutedOffsets(services.data().offsets(), services.cluster(), peers, nodeId);
+        ForwardedRequests forwarded = new ForwardedRequests(peers, nodeId, services.access());
+        RouteTable.Builder routes = RouteTable.builder();
+        RecordProducer producer = new RecordProducer(appends, services.configs(), clock);
+        SchemaResource registry = new SchemaResource(
+                vertx,
+                clock,
+                services.schemas(),
+                forwarded,
+                config.http().readOnly(),
+                services.cluster().image().clusterId(),
+                BuildVersion.text());
+        registry.addTo(routes);
+        WorkerExecutor encoders = vertx.createSharedWorkerExecutor("millrace-encoding", 1);
+        programs(
+                routes,
+                producer,
+                reads,
+                offsets,
+                new RecordEncoder(services.schemas().lookup(), registry::register, encoders));
+        WorkerExecutor searchers = vertx.createSharedWorkerExecutor("millrace-search", SEARCH_THREADS);
+        search(vertx, routes, reads, offsets, producer, searchers);
+        ScatterGather nodes = new ScatterGather(forwarded, services.cluster(), NODE_TIMEOUT_MS);
+        RoutedShares shares = new RoutedShares(
+                config.http().readOnly() ? ReadOnlyServices.shares(services.shares()) : services.shares(),
+                services.cluster(),
+                peers,
+                nodeId);
+        InternalConsumerClient calls = consumers(vertx, routes, reads, offsets, forwarded, nodes, shares);
+        Optional<String> readOnly =
+                config.http().readOnly() ? Optional.of(ReadOnlyServices.SENTENCE) : Optional.empty();
+        new ShareGroupResource(
+                        services.shares(),
+                        services.shareOffsets(),
+                        services.cluster(),
+                        services.coordinators(),
+                        forwarded,
+                        nodes,
+                        readOnly)
+                .addTo(routes);
+        new DeadLetterRoutes(new DeadLetterRoutes.Ports(
+                        vertx,
+                        clock,
+                        searchers,
+                        memory,
+                        services.cluster(),
+                        services.letters().topics(),
+                        services.letters().letters(),
+                        changing.groups(),
+                        services.shareOffsets().states(),
+                        services.coordinators(),
+                        reads,
+                        offsets,
+                        shares,
+                        services.schemas().lookup(),
+                        new RecordProducer(appends, services.configs(), clock),
+                        forwarded,
+                        nodes))
+                .addTo(routes);
+        new TopicStreamResource(
+                        vertx,
+                        services.cluster(),
+                        reads,
+                        offsets,
+                        calls,
+                        services.schemas().lookup(),
+                        memory)
+                .addTo(routes);
+        tables(vertx, routes, peers, reads, offsets, forwarded, nodes);
+        Supplier<JsonObject> state = new AdminRoutes(config, clock, services, changing, insight)
+                .addTo(vertx, routes, offsets, forwarded, nodes, health, serves);
+        metrics.addTo(routes);
+        new ClusterStream(vertx, state, serves).addTo(routes);
+        new ConsoleRoutes(vertx).addTo(routes);
+        Future.all(appends.serve(), reads.serve(), offsets.serve(), shares.serve(), forwarded.serve())
+                .await();
+        return OpenApi.describing(routes, BuildVersion.text());
+    }
+
+    /** Routes that expose topics as Apache Iceberg tables. */
+    private void tables(
+            Vertx vertx,
+            RouteTable.Builder routes,
+            PeerCalls peers,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            ForwardedRequests forwarded,
+            ScatterGather nodes) {
+        TableServices.Open tables =
+                services.tables().open(peers, reads, offsets, services.schemas().lookup(), services.configs());
+        UserService accounts = new UserService(services.metadata(), services.cluster());
+        Supplier<Future<String>> secret =
+                () -> accounts.shareSecret().map(shared -> accounts.users().secret());
+        TableKeys keys = new TableKeys(secret, services.access(), services.doubt(), clock);
+        TableSchemaAccess schemas = new TableSchemaAccess(services.schemas().lookup(), services.cluster());
+        new CatalogResource(tables.tables(), services.cluster(), forwarded, nodes, keys, schemas).addTo(routes);
+        new TableResource(vertx, tables.tables(), services.cluster(), forwarded, nodes, schemas).addTo(routes);
+        new FileResource(tables.tables(), tables.files(), forwarded, memory, keys, schemas).addTo(routes);
+    }
+
+    private void programs(
+            RouteTable.Builder routes,
+            RecordProducer producer,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            RecordEncoder encoding) {
+        TopicAutoCreation named = new TopicAutoCreation(services.cluster(), changing.topics(), services.configs());
+        new BulkResource(named, producer, memory, config.http().maxBodyBytes()).addTo(routes);
+        new TopicResource(services.cluster(), changing.topics(), services.configs(), offsets, BuildVersion.text())
+                .addTo(routes);
+        new ProduceResource(named, producer, encoding).addTo(routes);
+        new RecordResource(
+                        new TopicViews(services.cluster()),
+                        reads,
+                        offsets,
+                        services.schemas().lookup(),
+                        memory)
+                .addTo(routes);
+    }
+
+    private void search(
+            Vertx vertx,
+            RouteTable.Builder routes,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            RecordProducer producer,
+            WorkerExecutor workers) {
+        new SearchResource(
+                        vertx,
+                        workers,
+                        clock,
+                        services.cluster(),
+                        reads,
+                        offsets,
+                        producer,
+                        services.schemas().lookup(),
+                        memory,
+                        config.http().maxSearches())
+                .addTo(routes);
+        new RecordLookup(services.cluster(), reads, services.schemas().lookup(), workers, clock).addTo(routes);
+    }
+
+    private InternalConsumerClient consumers(
+            Vertx vertx,
+            RouteTable.Builder routes,
+            RoutedReads reads,
+            RoutedOffsets offsets,
+            ForwardedRequests forwarded,
+            ScatterGather nodes,
+            RoutedShares shares) {
+        ConsumerHub hub = new ConsumerHub(
+                new ConsumerHub.Ports(
+                        vertx,
+                        clock,
+                        random,
+                        changing.groups(),
+                        services.cluster(),
+                        reads,
+                        offsets,
+                        nodes,
+                        services.schemas().lookup(),
+                        memory,
+                        shares,
+                        group -> services.shares().configOf(group).sessionTimeoutMs()),
+                config.http().maxConsumers(),
+                config.http().consumerTimeoutMs());
+        hub.start();
+        ConsumerResource resource =
+                new ConsumerResource(hub, forwarded, services.coordinators(), services.groups(), services.cluster());
+        resource.addTo(routes);
+        return resource.calls();
+    }
+}

@@ -1,0 +1,80 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.IsrDecisions;
+import io.millrace.common.TopicPartition;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Handles local replicas that lost records while the broker was down. Before the broker may lead, they leave the ISR
+ * and are truncated at the first missing record, so that they fetch it again. A replica is left unchanged if no other
+ * broker has a complete log. Confined to the startup thread.
+ */
+final class IncompleteReplicas {
+    private static final Logger log = LoggerFactory.getLogger(IncompleteReplicas.class);
+
+    private final int nodeId;
+    private final LogManager logs;
+
+    IncompleteReplicas(int nodeId, LogManager logs) {
+        this.nodeId = nodeId;
+        this.logs = logs;
+    }
+
+    /** Removes this broker from the ISR of each partition whose local log is incomplete. */
+    Decision<Boolean> withdraw(ClusterState state) {
+        return IsrDecisions.withdraw(state, nodeId, this::isDamaged);
+    }
+
+    private boolean isDamaged(TopicRegistration topic, int partition) {
+        Optional<PartitionLog> found = logs.log(new TopicPartition(topic.name(), partition));
+        return found.isEmpty()
+                || !found.get().topicId().equals(topic.id())
+                || found.get().firstMissing().isPresent();
+    }
+
+    /**
+     * Truncates the logs for which another broker has a complete replica. Call after {@link #withdraw} is committed.
+     */
+    void cut(ClusterState state) throws IOException {
+        for (PartitionLog damaged : logs.logs()) {
+            if (damaged.firstMissing().isPresent()) {
+                cut(state, damaged, damaged.firstMissing().getAsLong());
+            }
+        }
+    }
+
+    private void cut(ClusterState state, PartitionLog damaged, long firstMissing) throws IOException {
+        int partition = damaged.topicPartition().partition();
+        boolean othersHaveIt = state.image()
+                .topic(damaged.topicId())
+                .filter(topic -> topic.partition(partition).isPresent())
+                .filter(topic -> !topic.partitions().get(partition).isr().contains(nodeId))
+                .isPresent();
+        if (!othersHaveIt) {
+            log.error(
+                    "{}: records starting at offset {} are missing, and no other replica is in sync. Continuing"
+                            + " with the remaining records",
+                    damaged.topicPartition(),
+                    firstMissing);
+            return;
+        }
+        log.warn(
+                "{}: records starting at offset {} are missing. This replica is leaving the ISR to fetch them"
+                        + " again",
+                damaged.topicPartition(),
+                firstMissing);
+        if (firstMissing > damaged.logStartOffset()) {
+            damaged.truncateTo(Math.min(firstMissing, damaged.logEnd().offset()));
+        } else {
+            damaged.restartAt(firstMissing);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.millrace.server;
+
+import io.millrace.cli.start.InitialCredentials;
+import io.millrace.common.Outcome;
+import io.millrace.common.Secret;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.own.GeneratedSecrets;
+import io.millrace.metadata.service.UserService;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Registers the initial user, whose credentials this broker generated, in the cluster metadata. Stateless. */
+final class InitialUser {
+    private InitialUser() {}
+
+    /** Creates the user. Returns empty if an earlier startup already completed this. */
+    static Optional<InitialCredentials> make(BrokerConfig config, NodeServices services) throws IOException {
+        if (config.secretsDir().isEmpty()) {
+            return Optional.empty();
+        }
+        GeneratedSecrets secrets = new GeneratedSecrets(config.secretsDir().get());
+        Optional<Secret> password = secrets.newPassword();
+        if (password.isEmpty()) {
+            return Optional.empty();
+        }
+        Outcome<List<Boolean>> made = new UserService(services.metadata(), services.cluster())
+                .alter(UserService.password(GeneratedSecrets.USER, password.get()))
+                .await();
+        if (made instanceof Outcome.Refused<List<Boolean>> refused) {
+            throw new IOException("Cannot create user " + GeneratedSecrets.USER + ": "
+                    + refused.refusal().message());
+        }
+        return Optional.of(new InitialCredentials(GeneratedSecrets.USER, password.get(), secrets.login()));
+    }
+
+    /**
+     * Called once the broker is running and the credentials are about to be shown. A failed startup, for example with a
+     * port in use, leaves this to the next one.
+     */
+    static void finish(BrokerConfig config) throws IOException {
+        if (config.secretsDir().isPresent()) {
+            new GeneratedSecrets(config.secretsDir().get()).forgetNewPassword();
+        }
+    }
+}

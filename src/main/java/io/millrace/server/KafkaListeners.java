@@ -1,0 +1,122 @@
+package io.millrace.server;
+
+import io.millrace.common.config.ConnectionConfig;
+import io.millrace.common.config.Listener;
+import io.millrace.common.metrics.MetricsSource;
+import io.millrace.kafka.net.KafkaEndpoint;
+import io.millrace.kafka.net.KafkaServerVerticle;
+import io.millrace.kafka.net.memory.ConnectionCapacity;
+import io.millrace.kafka.net.memory.FrameSpool;
+import io.millrace.kafka.net.memory.NetworkMemory;
+import io.millrace.server.port.PortSecurity;
+import io.millrace.server.port.UnauthenticatedPorts;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the Kafka protocol listeners and the monitoring of their certificates. Confined to the startup thread. */
+final class KafkaListeners {
+    private static final Logger log = LoggerFactory.getLogger(KafkaListeners.class);
+
+    private final BrokerContext node;
+    private final NodeMetadata metadata;
+    private final PortSecurity security;
+    private final KafkaEndpoint endpoint;
+
+    KafkaListeners(
+            BrokerContext node,
+            NodeMetadata metadata,
+            PortSecurity security,
+            NodeServices services,
+            ConnectionCapacity connections)
+            throws IOException {
+        this.node = node;
+        this.metadata = metadata;
+        this.security = security;
+        this.endpoint = KafkaEndpoint.of(
+                node.config(),
+                security.gates(node.config()),
+                metadata::config,
+                services.apis(node.heap(), node.clock(), node.random()),
+                services.quotas(),
+                memory(node),
+                connections,
+                node.clock());
+    }
+
+    private static NetworkMemory memory(BrokerContext node) {
+        ConnectionConfig config = node.config().connections();
+        FrameSpool spool = new FrameSpool(node.config().logDirs(), config.maxSpoolBytes());
+        // Not a Vert.x worker, whose interrupt would close the file. Each connection has at most one operation queued.
+        ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+            Thread made = new Thread(task, "millrace-spool");
+            made.setDaemon(true);
+            return made;
+        });
+        node.steps().done("the request spool", () -> {
+            thread.shutdown();
+            spool.close();
+        });
+        return NetworkMemory.of(config, node.heap().maxHeapBytes(), spool, task -> {
+            if (!thread.isShutdown()) { // The spool is closed, and with it all its entries.
+                thread.execute(task);
+            }
+        });
+    }
+
+    /**
+     * Starts accepting client connections.
+     *
+     * @return the addresses to display
+     * @throws io.millrace.common.ListenException with a user-facing message, for example if a port is in use
+     */
+    List<String> start() {
+        Vertx vertx = node.vertx();
+        List<KafkaServerVerticle> servers = Stream.generate(() -> new KafkaServerVerticle(endpoint))
+                .limit(node.config().networkInstances())
+                .toList();
+        for (KafkaServerVerticle server : servers) {
+            String id = vertx.deployVerticle(server).await();
+            node.steps().done("a Kafka listener", () -> vertx.undeploy(id).await());
+        }
+        security.watch(vertx, metadata::config);
+        security.warning().ifPresent(warning -> log.warn("This broker is {}", warning));
+        return addresses(servers.get(0).boundPorts());
+    }
+
+    /** Metrics for request and response memory, and for connections that are waiting for it or were rejected. */
+    static MetricsSource memoryFigures(KafkaEndpoint endpoint) {
+        NetworkMemory memory = endpoint.memory();
+        return out -> {
+            out.gauge("millrace_response_bytes", "Bytes held by responses that clients have not yet read")
+                    .sample(memory.responses().usedBytes());
+            out.gauge("millrace_request_spool_bytes", "Bytes of incomplete requests spooled to disk")
+                    .sample(memory.spool().usedBytes());
+            out.gauge("millrace_connections_waiting", "Connections waiting for memory")
+                    .sample(memory.requests().waiterCount(), "memory", "request")
+                    .sample(memory.responses().waiterCount(), "memory", "response");
+            out.counter("millrace_connections_rejected_total", "Connections closed because a limit was reached")
+                    .sample(endpoint.capacity().rejections());
+        };
+    }
+
+    KafkaEndpoint endpoint() {
+        return endpoint;
+    }
+
+    private List<String> addresses(List<Integer> ports) {
+        List<String> addresses = new ArrayList<>();
+        for (int i = 0; i < ports.size(); i++) {
+            Listener listener = node.config().listeners().get(i);
+            addresses.add("kafka " + listener.host() + ":" + ports.get(i)
+                    + UnauthenticatedPorts.mark(node.config(), listener));
+        }
+        return addresses;
+    }
+}

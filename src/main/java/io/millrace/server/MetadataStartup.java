@@ -1,0 +1,129 @@
+package io.millrace.server;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterStore;
+import io.millrace.metadata.CommitOutcome;
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.LogAdoption;
+import io.millrace.metadata.controller.LogAdoption.FoundLog;
+import io.millrace.metadata.controller.StandaloneStartup;
+import io.millrace.common.Outcome;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.TopicConfig;
+import io.millrace.server.address.Endpoints;
+import io.millrace.log.PartitionLog;
+import io.millrace.log.directory.LogManager;
+import io.millrace.log.directory.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reconciles the metadata of a standalone broker with the contents of its disks before it serves requests. */
+final class MetadataStartup {
+    private static final Logger log = LoggerFactory.getLogger(MetadataStartup.class);
+
+    private final BrokerConfig config;
+    private final ClusterStore store;
+
+    MetadataStartup(BrokerConfig config, ClusterStore store) {
+        this.config = config;
+        this.store = store;
+    }
+
+    /**
+     * Returns a topic's effective config, for logs that are loaded before the first image is published. An unknown
+     * topic may have been compacted, so offset gaps in it are not treated as corruption.
+     */
+    TopicConfig topicConfig(String topic) {
+        ClusterImage image = store.state().image();
+        Map<String, String> overrides =
+                image.topic(topic).map(TopicRegistration::overrides).orElse(Map.of("cleanup.policy", "compact"));
+        return TopicConfig.of(EffectiveConfigs.ofBroker(config, image), overrides);
+    }
+
+    /**
+     * Commits any missing metadata: the cluster ID, this broker, and topics found on disk.
+     *
+     * @param tookOver whether Kafka metadata was just imported, which started a new leader epoch on every partition
+     * @throws StorageException if the logs and the metadata belong to different clusters
+     */
+    void reconcile(LogManager logs, RandomGenerator random, boolean tookOver) throws IOException {
+        List<FoundLog> found =
+                logs.logs().stream().map(MetadataStartup::describe).toList();
+        if (tookOver) {
+            leaveStrays(found);
+        }
+        boolean inOrder = tookOver || logs.stoppedCleanly();
+        Outcome<Decision<List<String>>> outcome =
+                StandaloneStartup.decide(store.state(), logs.clusterId(), inOrder, registration(), found, random);
+        if (outcome instanceof Outcome.Refused<Decision<List<String>>> refused) {
+            throw new StorageException(refused.refusal().message());
+        }
+        Decision<List<String>> decision = ((Outcome.Done<Decision<List<String>>>) outcome).value();
+        commit(decision);
+        if (!tookOver) {
+            tellOfDeleted(logs);
+        }
+        if (!decision.reply().isEmpty()) {
+            log.warn(
+                    "Imported topics that were found on disk but not in the metadata: {}. Their configs are"
+                            + " unknown, so they retain all records. Set their retention with 'millrace topic alter'. If"
+                            + " they come from a Kafka broker whose server.properties sets metadata.log.dir, restart with"
+                            + " that config",
+                    decision.reply());
+        }
+    }
+
+    /** These logs may have been left behind by Kafka, so removing them is left to the operator. */
+    private void tellOfDeleted(LogManager logs) {
+        List<Path> left = logs.logs().stream()
+                .filter(found -> store.state().deletedTopics().containsKey(found.topicId()))
+                .map(PartitionLog::directory)
+                .sorted()
+                .toList();
+        if (!left.isEmpty()) {
+            log.warn(
+                    "These logs of deleted topics still use disk space, and can be removed while this broker is"
+                            + " stopped: {}",
+                    left);
+        }
+    }
+
+    private void leaveStrays(List<FoundLog> found) throws StorageException, IOException {
+        Decision<List<String>> strays = LogAdoption.leaveStrays(store.state(), found, config.nodeId());
+        commit(strays);
+        if (!strays.reply().isEmpty()) {
+            log.warn(
+                    "Ignoring the logs of topics that were deleted in Kafka: {}. Their directories can be removed",
+                    strays.reply());
+        }
+    }
+
+    private void commit(Decision<List<String>> decision) throws IOException {
+        if (!decision.changes().isEmpty()
+                && !(store.commit(decision.changes(), store.state().image().version())
+                        instanceof CommitOutcome.Committed)) {
+            throw new StorageException("The metadata changed while this broker was starting. Start the broker again.");
+        }
+    }
+
+    private static FoundLog describe(PartitionLog found) {
+        return new FoundLog(
+                found.topicId(),
+                found.topicPartition().topic(),
+                found.topicPartition().partition(),
+                found.latestLeaderEpoch(),
+                found.highestProducerId());
+    }
+
+    private BrokerRegistration registration() {
+        return new BrokerRegistration(config.nodeId(), Endpoints.alone(config), config.rack());
+    }
+}

@@ -1,0 +1,76 @@
+package io.millrace.server;
+
+import io.millrace.metadata.EffectiveConfigs;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.controller.ControllerTasks;
+import io.millrace.metadata.runtime.ControllerBackgroundTasks;
+import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.metadata.runtime.MetadataLimits;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.BrokerConfig;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import java.util.List;
+
+/**
+ * This broker's access to the cluster metadata, for reading and updating. Its controller starts after all other image
+ * listeners. Confined to the startup thread, except for {@link #config}.
+ */
+final class NodeMetadata {
+    private final BrokerContext node;
+    private final ControllerVerticle controller;
+    private final Controller decisions;
+
+    NodeMetadata(BrokerContext node) {
+        this.node = node;
+        this.controller = controller(node);
+        controller.enforce(new MetadataLimits(node.heap().account(HeapUse.METADATA)));
+        this.decisions = new Controller(node.config(), node.random(), node.heap());
+    }
+
+    private static ControllerVerticle controller(BrokerContext node) {
+        BrokerResources base = node.foundation();
+        return base.cluster()
+                .map(part -> new ControllerVerticle(
+                        node.nodeId(),
+                        base.store(),
+                        new ControllerBackgroundTasks(
+                                node.config(), part.membership(), new ControllerTasks(), node.clock())))
+                .orElseGet(() -> new ControllerVerticle(base.store(), List.of()));
+    }
+
+    /** Adds an image listener, which is notified after those added earlier. Must be called before {@link #start}. */
+    void tell(ImageListener listener) {
+        controller.tell(listener);
+    }
+
+    /** Deploys the controller once all image listeners are registered. Partitions are open when this returns. */
+    void start() {
+        Vertx vertx = node.vertx();
+        DeploymentOptions worker = new DeploymentOptions()
+                .setThreadingModel(ThreadingModel.WORKER)
+                .setWorkerPoolName("millrace-controller")
+                .setWorkerPoolSize(1);
+        String id = vertx.deployVerticle(controller, worker).await();
+        node.steps().done("the controller", () -> {
+            controller.refuseCommands();
+            vertx.undeploy(id).await();
+        });
+    }
+
+    /** Returns the controller, which provides the cluster view and accepts metadata commands. */
+    ControllerVerticle controller() {
+        return controller;
+    }
+
+    Controller decisions() {
+        return decisions;
+    }
+
+    /** Returns the current effective broker config. May be called from any thread. */
+    BrokerConfig config() {
+        return EffectiveConfigs.ofBroker(node.config(), controller.image());
+    }
+}

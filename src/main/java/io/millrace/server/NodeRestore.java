@@ -1,0 +1,125 @@
+package io.millrace.server;
+
+import io.millrace.cli.start.Restoration;
+import io.millrace.cli.terminal.CommandFailure;
+import io.millrace.cli.terminal.DisplayFormat;
+import io.millrace.common.Clock;
+import io.millrace.common.EmbeddedMessage;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.RemoteStoreConfig;
+import io.millrace.feature.tiering.restore.RestorePlan;
+import io.millrace.feature.tiering.restore.RestorePlan.Source;
+import io.millrace.feature.tiering.restore.StoredCluster;
+import io.millrace.log.directory.RestoreDirectories;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Implements the steps of the restore command for one broker. Confined to one thread. */
+public final class NodeRestore implements Restoration {
+    private final BrokerConfig config;
+    private final StoredCluster cluster;
+    private final RestorePlan restorePlan;
+
+    private NodeRestore(BrokerConfig config, StoredCluster cluster, RestorePlan restorePlan) {
+        this.config = config;
+        this.cluster = cluster;
+        this.restorePlan = restorePlan;
+    }
+
+    /** Determines what remote storage holds for the configured broker. */
+    public static NodeRestore plan(BrokerConfig config, Map<String, String> environment, String id, Clock clock) {
+        RemoteStoreConfig remote = config.remoteStore()
+                .orElseThrow(() -> CommandFailure.usage(
+                        "Remote storage is not configured. Use the broker's original configuration, including"
+                                + " remote.log.storage.system.enable=true and remote.store.bucket."));
+        StoredCluster cluster = open(remote, environment, clock);
+        try {
+            new RestoreDirectories(config.logDirs()).requireEmpty();
+            return new NodeRestore(config, cluster, cluster.plan(id, config.nodeId()));
+        } catch (IOException refused) {
+            cluster.close();
+            throw failure(refused);
+        }
+    }
+
+    private static StoredCluster open(RemoteStoreConfig remote, Map<String, String> environment, Clock clock) {
+        try {
+            return new StoredCluster(remote, environment, clock);
+        } catch (IOException unusable) {
+            throw failure(unusable);
+        }
+    }
+
+    private static CommandFailure failure(IOException refused) {
+        return CommandFailure.failed(EmbeddedMessage.ended(FileErrorMessages.of(refused)), refused);
+    }
+
+    @Override
+    public List<String> plan() {
+        List<Integer> nodes =
+                restorePlan.state().image().brokers().keySet().stream().sorted().toList();
+        List<String> plan = new ArrayList<>();
+        plan.add("Cluster " + restorePlan.state().image().clusterId() + " will be restored to its state at "
+                + restorePlan.copiedAt() + " from " + cluster.address() + ". This is broker " + restorePlan.nodeId()
+                + ", with log directories " + config.logDirs() + ".");
+        say(plan, "Served from remote storage, without the newest records that were not uploaded", Source.STORE);
+        say(plan, "Downloaded to disk, " + DisplayFormat.bytes((double) restorePlan.copiedBytes()), Source.COPY);
+        say(plan, "Empty, because they have no data in remote storage", Source.NOWHERE);
+        if (nodes.size() > 1) {
+            plan.add("The cluster has brokers " + nodes
+                    + ". Restore a majority of them before you start the first one. The others can then start with"
+                    + " empty log directories.");
+        }
+        if (!restorePlan.scarce().isEmpty()) {
+            plan.add("Restore every broker that has a replica of " + DisplayFormat.names(restorePlan.scarce())
+                    + ". These topics have so few replicas that a partition may be empty if a broker is skipped.");
+        }
+        return plan;
+    }
+
+    private void say(List<String> plan, String what, Source source) {
+        List<String> topics = restorePlan.topics(source);
+        if (!topics.isEmpty()) {
+            plan.add(what + ": " + DisplayFormat.names(topics) + ".");
+        }
+    }
+
+    @Override
+    public List<String> missing() {
+        return restorePlan.missing();
+    }
+
+    @Override
+    public List<String> carryOut(boolean allowMissing) {
+        try {
+            List<String> defects = cluster.carryOut(restorePlan, config.logDirs(), allowMissing);
+            return defects.isEmpty() && restorePlan.missing().isEmpty()
+                    ? List.of("Verified: the checksums, sizes and end offsets of " + count(Source.COPY)
+                            + " on the disk, and the presence and size of every segment of " + count(Source.STORE)
+                            + " in tiered storage.")
+                    : Stream.concat(
+                                    defects.stream(),
+                                    Stream.of("The restore is incomplete: the records listed above are missing."))
+                            .toList();
+        } catch (IOException failed) {
+            throw failure(failed);
+        }
+    }
+
+    private String count(Source source) {
+        return DisplayFormat.count(
+                restorePlan.logs().stream()
+                        .filter(log -> log.source() == source)
+                        .count(),
+                "partition");
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}

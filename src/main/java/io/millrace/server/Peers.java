@@ -1,0 +1,18 @@
+package io.millrace.server;
+
+import io.millrace.server.member.LostMembers;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
+
+/**
+ * Creates the inter-broker RPC client, whose calls fail when the target broker is lost. Used only during broker
+ * startup.
+ */
+final class Peers {
+    private Peers() {}
+
+    static EventBusPeerCalls of(BrokerResources base, int nodeId) {
+        EventBusPeerCalls peers = new EventBusPeerCalls(base.vertx(), nodeId);
+        base.cluster().ifPresent(part -> new LostMembers(part.membership()).onLost(peers::memberLost));
+        return peers;
+    }
+}

@@ -1,0 +1,192 @@
+package io.millrace.server;
+
+import io.millrace.common.EpochEnd;
+import io.millrace.common.OperationError;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TimestampOffset;
+import io.millrace.coordinator.group.command.ConsumerGroupDescribe;
+import io.millrace.coordinator.group.command.DescribeGroup;
+import io.millrace.coordinator.group.command.GroupCommand;
+import io.millrace.coordinator.group.command.ListGroups;
+import io.millrace.coordinator.group.command.OffsetFetch;
+import io.millrace.coordinator.group.command.RebalanceHistory;
+import io.millrace.coordinator.transaction.AddPartitions;
+import io.millrace.coordinator.transaction.ListTransactions;
+import io.millrace.coordinator.transaction.ProducerIdentity;
+import io.millrace.coordinator.transaction.Transaction;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.partition.service.PartitionRef;
+import io.millrace.partition.service.ProduceService;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.partition.logdir.LogDirService;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.feature.queues.partition.SessionlessShareRequest;
+import io.millrace.feature.queues.partition.SessionlessShareService;
+import io.millrace.feature.queues.partition.ShareFetchParams;
+import io.millrace.feature.queues.partition.SharePartitionId;
+import io.millrace.feature.queues.partition.SharePartitionStatus;
+import io.millrace.feature.queues.partition.ShareReply;
+import io.vertx.core.Future;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Read-only views of the services, which reject all mutations. Stateless. */
+public final class ReadOnlyServices {
+    public static final String SENTENCE =
+            "This broker rejects changes over HTTP because http.read.only=true is set. Use a Kafka client.";
+
+    private static final OperationError REFUSAL = new OperationError(Reason.POLICY_VIOLATION, SENTENCE);
+
+    private ReadOnlyServices() {}
+
+    private static <T> Outcome<T> refused() {
+        return new Outcome.Refused<>(REFUSAL);
+    }
+
+    /** Rejects all appends. */
+    public static ProduceService produce() {
+        return (commands, transaction, acks, timeoutMs) ->
+                Future.succeededFuture(Collections.nCopies(commands.size(), refused()));
+    }
+
+    /** Rejects all marker writes. */
+    public static TransactionMarkers markers() {
+        return marker ->
+                Future.succeededFuture(Collections.nCopies(marker.partitions().size(), Optional.of(REFUSAL)));
+    }
+
+    /** Allows only describing groups and fetching their committed offsets. */
+    public static GroupService groups(GroupService groups) {
+        return new GroupService() {
+            @Override
+            public <R> Future<Outcome<R>> submit(String groupId, GroupCommand<R> command) {
+                return isQuestion(command) ? groups.submit(groupId, command) : Future.succeededFuture(refused());
+            }
+
+            @Override
+            public Future<Outcome<ListGroups.Reply>> list(ListGroups command) {
+                return groups.list(command);
+            }
+        };
+    }
+
+    private static boolean isQuestion(GroupCommand<?> command) {
+        return command instanceof DescribeGroup
+                || command instanceof ConsumerGroupDescribe
+                || command instanceof ListGroups
+                || command instanceof OffsetFetch
+                || command instanceof RebalanceHistory;
+    }
+
+    /** Allows only listing and describing transactions. */
+    public static TransactionService transactions(TransactionService transactions) {
+        return new TransactionService() {
+            @Override
+            public Future<Outcome<ProducerIdentity>> begin(
+                    String transactionalId, int timeoutMs, Optional<ProducerIdentity> expected) {
+                return Future.succeededFuture(refused());
+            }
+
+            @Override
+            public Future<List<Optional<OperationError>>> add(AddPartitions command) {
+                return Future.succeededFuture(
+                        Collections.nCopies(command.partitions().size(), Optional.of(REFUSAL)));
+            }
+
+            @Override
+            public Future<Optional<OperationError>> addOffsets(
+                    String transactionalId, ProducerIdentity producer, String groupId) {
+                return Future.succeededFuture(Optional.of(REFUSAL));
+            }
+
+            @Override
+            public Future<Outcome<ProducerIdentity>> end(
+                    String transactionalId, ProducerIdentity producer, boolean commit, int clientVersion) {
+                return Future.succeededFuture(refused());
+            }
+
+            @Override
+            public Future<Outcome<Transaction>> describe(String transactionalId) {
+                return transactions.describe(transactionalId);
+            }
+
+            @Override
+            public Future<Outcome<ListTransactions.Reply>> list(ListTransactions command) {
+                return transactions.list(command);
+            }
+        };
+    }
+
+    /** Rejects acquiring and acknowledging records. */
+    public static SessionlessShareService shares(SessionlessShareService shares) {
+        return new SessionlessShareService() {
+            @Override
+            public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
+                Map<SharePartitionId, Optional<OperationError>> refused = new HashMap<>();
+                visit.acknowledgements().keySet().forEach(place -> refused.put(place, Optional.of(REFUSAL)));
+                return Future.succeededFuture(new ShareReply(0, refused, List.of()));
+            }
+
+            @Override
+            public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+                return Future.succeededFuture(refused());
+            }
+
+            @Override
+            public Future<Long> releaseAll(String groupId, SharePartitionId place) {
+                return Future.succeededFuture(0L);
+            }
+
+            @Override
+            public Future<List<SharePartitionStatus>> report(String groupId) {
+                return shares.report(groupId);
+            }
+
+            @Override
+            public void leave(String groupId, String memberId) {
+                // No consumer was admitted.
+            }
+        };
+    }
+
+    /** Allows offset lookups and rejects record deletion. */
+    public static OffsetService offsets(OffsetService offsets) {
+        return new OffsetService() {
+            @Override
+            public Future<Outcome<TimestampOffset>> find(PartitionRef partition, OffsetQuery query) {
+                return offsets.find(partition, query);
+            }
+
+            @Override
+            public Future<Outcome<EpochEnd>> endOfEpoch(PartitionRef partition, int leaderEpoch) {
+                return offsets.endOfEpoch(partition, leaderEpoch);
+            }
+
+            @Override
+            public Future<Outcome<Long>> deleteRecords(PartitionRef partition, long beforeOffset, int timeoutMs) {
+                return Future.succeededFuture(refused());
+            }
+        };
+    }
+
+    /** Allows describing log directories and rejects replica moves. */
+    public static LogDirService logDirs(LogDirService logDirs) {
+        return new LogDirService() {
+            @Override
+            public Future<List<LogDirFacts>> describe() {
+                return logDirs.describe();
+            }
+
+            @Override
+            public Future<List<Outcome<Path>>> alterReplicaDirs(List<ReplicaMove> moves) {
+                return Future.succeededFuture(Collections.nCopies(moves.size(), refused()));
+            }
+        };
+    }
+}

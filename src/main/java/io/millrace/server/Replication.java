@@ -1,0 +1,130 @@
+package io.millrace.server;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.Membership;
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.metadata.controller.IsrDecisions;
+import io.millrace.metadata.runtime.CommittedIsrChanges;
+import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.metadata.runtime.IsrWithdrawals;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.kafka.net.SocketWorkers;
+import io.millrace.kafka.net.replica.ReplicaSocketOptions;
+import io.millrace.kafka.net.replica.SocketReplicaTransport;
+import io.millrace.server.BrokerResources.ClusterPart;
+import io.millrace.server.member.LostMembers;
+import io.millrace.partition.PartitionVerticles;
+import io.millrace.partition.ReplicaPorts;
+import io.millrace.partition.replication.ReplicaFetchServer;
+import io.millrace.partition.replication.ReplicaFetchers;
+import io.millrace.partition.replication.ReplicationThrottle;
+import io.millrace.partition.replication.ReplicationThrottle.Side;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Wires partition replication between this broker and the others. Started and stopped by the broker. */
+final class Replication {
+    private final PartitionVerticles partitions;
+    private final ReplicaFetchers fetching;
+    private final ReplicaFetchServer server;
+
+    Replication(
+            BrokerContext node,
+            ControllerVerticle cluster,
+            OpenPartitions open,
+            ClusterPart part,
+            Supplier<Optional<OperationError>> majority) {
+        Vertx vertx = node.vertx();
+        BrokerConfig config = node.config();
+        Clock clock = node.clock();
+        BrokerRegistration self = part.registration();
+        SocketWorkers workers = new SocketWorkers(vertx);
+        Context context = replicationContext(workers, config.partitionInstances());
+        SocketReplicaTransport transport = new SocketReplicaTransport(
+                vertx,
+                clock,
+                config.nodeId(),
+                ReplicaSocketOptions.of(config, part.host(), self.incarnation(), part.sockets()));
+        this.fetching = new ReplicaFetchers(
+                config.nodeId(),
+                self::brokerEpoch,
+                vertx,
+                context,
+                clock,
+                transport,
+                this::wakeOwners,
+                new ReplicationThrottle(Side.FOLLOWER, config, cluster, clock));
+        this.partitions = new PartitionVerticles(
+                vertx,
+                config,
+                clock,
+                open.directory(),
+                new ReplicaPorts(
+                        new CommittedIsrChanges(cluster), fetching, withdrawals(cluster, config.nodeId()), majority),
+                workers::on);
+        this.server = new ReplicaFetchServer(
+                vertx,
+                context,
+                clock,
+                open.directory(),
+                partitions,
+                transport,
+                open.coldReads(),
+                new ReplicationThrottle(Side.LEADER, config, cluster, clock));
+    }
+
+    private static IsrWithdrawals withdrawals(MetadataCommands metadata, int nodeId) {
+        return new IsrWithdrawals() {
+            @Override
+            public Future<?> withdraw(TopicId topicId, int partition) {
+                return metadata.submit(state -> IsrDecisions.withdraw(state, nodeId, topicId, partition));
+            }
+
+            @Override
+            public Future<?> withdrawAll(Set<TieredPartitionId> partitions) {
+                return metadata.submit(state -> IsrDecisions.withdraw(
+                        state,
+                        nodeId,
+                        (topic, number) -> partitions.contains(new TieredPartitionId(topic.id(), number))));
+            }
+        };
+    }
+
+    /**
+     * A single partition owner also runs replication on its thread. With several owners, the others would have to wait
+     * for that one.
+     */
+    private static Context replicationContext(SocketWorkers workers, int owners) {
+        return workers.on(owners == 1 ? PartitionVerticles.ownerThread(0) : "millrace-replication");
+    }
+
+    private void wakeOwners() {
+        partitions.wakeOwners();
+    }
+
+    PartitionVerticles partitions() {
+        return partitions;
+    }
+
+    /** Starts serving followers and subscribes to the loss of brokers. */
+    void start(Membership membership) {
+        server.start().await();
+        new LostMembers(membership).onLost(node -> {
+            fetching.memberLost(node);
+            server.memberLost(node);
+        });
+    }
+
+    void stop() {
+        fetching.stop().await();
+        server.stop().await();
+    }
+}

@@ -1,0 +1,249 @@
+package io.millrace.server;
+
+import io.millrace.kafka.api.data.DataApis;
+import io.millrace.security.audit.AuditLog;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.controller.Controller;
+import io.millrace.metadata.runtime.ControllerVerticle;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.http.cluster.RoutedAppends;
+import io.millrace.partition.HostedPartitions;
+import io.millrace.partition.housekeeping.ReplicaMoves;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.cluster.rpc.EventBusPeerCalls;
+import io.millrace.security.quota.QuotaMeters;
+import io.millrace.monitoring.clients.ClientMetricsStore;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.HostedFetchService;
+import io.millrace.partition.service.HostedOffsetService;
+import io.millrace.partition.service.HostedProduceService;
+import io.millrace.partition.service.HostedProducerStateService;
+import io.millrace.partition.service.InternalAppends;
+import io.millrace.partition.service.ProduceValidator;
+import io.millrace.partition.service.ReplicaSelector;
+import io.millrace.partition.service.StaleAclFetchGuard;
+import io.millrace.partition.disk.DiskSpaceMonitor;
+import io.millrace.partition.disk.LowDiskSpaceState;
+import io.millrace.coordinator.group.service.GroupMonitor;
+import io.millrace.coordinator.group.service.GroupService;
+import io.millrace.coordinator.group.service.LogViews;
+import io.millrace.coordinator.group.service.RaisedAlerts;
+import io.millrace.metadata.service.ClusterWideMetadata;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.metadata.service.CoordinatorLookup;
+import io.millrace.metadata.service.ExpiredTokenCleaner;
+import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.metadata.service.PartitionAdminService;
+import io.millrace.metadata.service.TopicService;
+import io.millrace.partition.logdir.HostedLogDirService;
+import io.millrace.cluster.quota.QuotaExchange;
+import io.millrace.feature.schemas.service.SchemaRegistryModule;
+import io.millrace.coordinator.transaction.service.TransactionOwners;
+import io.millrace.feature.queues.partition.ShareOffsets;
+import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.feature.iceberg.runtime.DeletedTopics;
+import io.millrace.feature.iceberg.runtime.TableEndOffsetSync;
+import io.millrace.feature.iceberg.runtime.TableShards;
+import io.millrace.feature.tiering.runtime.Tiering;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Creates the services of a broker from its components, and starts the background work that only they need. Used only
+ * during broker startup.
+ */
+final class ServiceStartup {
+    /** A client may use this much unused quota in a burst. It matches the ten seconds over which Kafka averages. */
+    private static final long QUOTA_WINDOW_MS = 10_000;
+
+    private final BrokerContext node;
+    private final BrokerConfig config;
+    private final NodeMetadata metadata;
+    private final ControllerVerticle cluster;
+    private final NodePartitions partitions;
+    private final HostedPartitions directory;
+    private final BlockingPool coldReads;
+    private final Coordinators coordinators;
+    private final Mirrors mirrors;
+    private final AuditLog trail;
+    private final DeletedTopics deletedTables;
+    private final Optional<Tiering> tiering;
+
+    ServiceStartup(
+            BrokerContext node,
+            NodeMetadata metadata,
+            NodePartitions partitions,
+            Coordinators coordinators,
+            Mirrors mirrors,
+            AuditLog trail,
+            DeletedTopics deletedTables)
+            throws IOException {
+        this.deletedTables = deletedTables;
+        this.mirrors = mirrors;
+        this.trail = trail;
+        this.node = node;
+        this.config = node.config();
+        this.metadata = metadata;
+        this.cluster = metadata.controller();
+        this.partitions = partitions;
+        this.directory = partitions.open().directory();
+        this.coldReads = partitions.open().coldReads();
+        this.coordinators = coordinators;
+        this.tiering = TieredStorageWiring.open(node, metadata, directory);
+    }
+
+    NodeServices start() {
+        Controller decisions = metadata.decisions();
+        EventBusPeerCalls peers = Peers.of(node.foundation(), node.nodeId());
+        MetadataCommands commands = new ClusterWideMetadata(node.nodeId(), cluster, cluster, peers);
+        ClusterWideMetadata.serve(peers, cluster).await();
+        TopicService topics = new TopicService(commands, decisions);
+        InternalTopicService internalTopics =
+                new InternalTopicService(cluster, topics, config.cluster().nodesToExpect());
+        TableShards tables = coordinators.tables().shards(internalTopics);
+        FetchService fetches = fetches();
+        SchemaRegistryModule schemaRegistryModule = coordinators.schemas().serve(peers, internalTopics, fetches);
+        DiskSpaceMonitor disks = disks(peers);
+        Runnable endTableEnds = new TableEndOffsetSync(
+                        node.vertx(), cluster, directory, deletedTables, disks::isCramped, tables, peers, node.nodeId())
+                .start();
+        node.steps().done("the retention holds for tables", endTableEnds::run);
+        DataApis.Services data = data(fetches, schemaRegistryModule.validation(), disks.reserve());
+        ReplicaMoves moves = partitions.moves();
+        ConfigService configs = new ConfigService(commands, decisions, cluster, config);
+        DeadLetterServices office = DeadLetterServices.open(node, cluster, peers, topics, configs, data.produce());
+        ShareService shares = coordinators
+                .shares()
+                .serve(
+                        peers,
+                        internalTopics,
+                        data.fetch(),
+                        data.offsets(),
+                        office,
+                        NodeServices.access(config, cluster));
+        new AuditLogWiring(node, trail).start(auditAppends(peers), internalTopics);
+        GroupService groups = coordinators.groups().service(cluster);
+        LogViews logViews = new LogViews(node.nodeId(), directory, cluster, coldReads, peers);
+        ShareOffsets shareOffsets =
+                new ShareOffsets(groups, cluster, coordinators.shares().states(), logViews);
+        GroupMonitor watch = watch(groups, logViews, office.alerts());
+        Runnable endUpkeep = new ExpiredTokenCleaner(commands, cluster, node.nodeId(), node.clock())
+                .start(node.vertx(), config.delegationTokens().expiryCheckIntervalMs());
+        node.steps().done("delegation token expiration", endUpkeep::run);
+        return new NodeServices(
+                config,
+                cluster,
+                commands,
+                decisions,
+                topics,
+                configs,
+                new PartitionAdminService(commands, decisions),
+                data,
+                new HostedLogDirService(node.foundation().logs(), directory, cluster, moves, coldReads),
+                new CoordinatorLookup(
+                        cluster,
+                        internalTopics,
+                        config.groups().offsetsTopic(),
+                        config.transactions().stateTopic(),
+                        partitions.owners().separation()),
+                groups,
+                shares,
+                shareOffsets,
+                watch,
+                mirrors.serve(
+                        commands,
+                        groups,
+                        shareOffsets,
+                        logViews,
+                        coordinators.markers(),
+                        () -> internalTopics.ensure(
+                                InternalTopics.CONSUMER_OFFSETS, config.groups().offsetsTopic())),
+                office,
+                coordinators.transactions().service(),
+                coordinators.producerIds(),
+                new TransactionOwners(node.vertx(), cluster, node.nodeId()),
+                schemaRegistryModule,
+                new TableServices(node, cluster, coldReads, tables),
+                quotas(peers),
+                new ClientMetricsStore(node.clock()),
+                disks,
+                trail,
+                tiering,
+                partitions.doubt());
+    }
+
+    private QuotaMeters quotas(EventBusPeerCalls peers) {
+        QuotaMeters meters = new QuotaMeters(() -> cluster.image().security().quotas(), QUOTA_WINDOW_MS, node.clock());
+        QuotaExchange exchange = new QuotaExchange(
+                node.nodeId(), () -> metadata.config().quotasOfCluster(), cluster, peers, meters, node.clock());
+        Runnable end = exchange.start(node.vertx());
+        node.steps().done("cluster-wide quota sharing", end::run);
+        return meters;
+    }
+
+    private DiskSpaceMonitor disks(EventBusPeerCalls peers) {
+        DiskSpaceMonitor disks = new DiskSpaceMonitor(
+                node.nodeId(),
+                () -> metadata.config().diskMinFreeBytes(),
+                node.foundation().logs(),
+                directory,
+                cluster,
+                coldReads,
+                peers,
+                node.clock());
+        Runnable end = disks.start(node.vertx());
+        node.steps().done("the disk monitor", end::run);
+        return disks;
+    }
+
+    private FetchService fetches() {
+        return new HostedFetchService(
+                node.vertx(),
+                node.clock(),
+                directory,
+                cluster,
+                new ReplicaSelector(cluster, config.readsFromRack()),
+                coldReads,
+                tiering.map(Tiering::reads));
+    }
+
+    private DataApis.Services data(FetchService fetches, ProduceValidator schemas, LowDiskSpaceState reserve) {
+        Vertx vertx = node.vertx();
+        return new DataApis.Services(
+                new HostedProduceService(
+                        vertx,
+                        node.clock(),
+                        directory,
+                        partitions.owners(),
+                        cluster,
+                        coordinators.transactions().verification(),
+                        schemas,
+                        reserve,
+                        partitions.doubt()),
+                new StaleAclFetchGuard(fetches, partitions.doubt(), vertx),
+                new HostedOffsetService(
+                        vertx,
+                        directory,
+                        cluster,
+                        coldReads,
+                        tiering.map(Tiering::reads),
+                        (hosted, offset) -> Tiering.deleteBefore(cluster, node.nodeId(), hosted, offset)),
+                new HostedProducerStateService(vertx, directory, cluster),
+                coordinators.markers());
+    }
+
+    private RoutedAppends auditAppends(EventBusPeerCalls peers) {
+        InternalAppends own = new InternalAppends(
+                node.vertx(), node.clock(), directory, partitions.owners(), cluster, InternalTopics.AUDIT);
+        return RoutedAppends.ofAudit(own, cluster, peers, node.nodeId());
+    }
+
+    private GroupMonitor watch(GroupService groups, LogViews logViews, RaisedAlerts raised) {
+        GroupMonitor watch = coordinators.groups().watch(groups, logViews, raised);
+        node.steps().done("the group monitor", watch::stop);
+        watch.start(config.groups().alerts().checkIntervalMs());
+        return watch;
+    }
+}

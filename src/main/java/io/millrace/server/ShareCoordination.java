@@ -1,0 +1,128 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ShareCoordinatorConfig;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.runtime.CoordinatorHosting;
+import io.millrace.coordinator.runtime.CoordinatorKind;
+import io.millrace.coordinator.runtime.Effects;
+import io.millrace.feature.queues.coordinator.ShareCoordinator;
+import io.millrace.feature.queues.coordinator.ShareEvent;
+import io.millrace.feature.queues.coordinator.ShareEventCodec;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.security.access.AclAuthorizer;
+import io.millrace.partition.service.FetchService;
+import io.millrace.partition.service.OffsetService;
+import io.millrace.metadata.service.InternalTopicService;
+import io.millrace.feature.queues.partition.RoutedShareStates;
+import io.millrace.feature.queues.partition.ShareEffects;
+import io.millrace.feature.queues.partition.ShareService;
+import io.millrace.feature.queues.partition.ShareServices;
+import io.millrace.feature.queues.partition.ShareSettings;
+import io.millrace.feature.queues.partition.ShareStateStore;
+import io.millrace.feature.queues.partition.ShareStateTrimmer;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Wires share group state and serving on a broker. Used only during broker startup, except for {@link #states}. */
+final class ShareCoordination {
+    /** Few enough to load within a second when a broker takes over a state partition. */
+    private static final long MAX_STATE_RECORDS = 100_000;
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final BrokerConfig broker;
+    private final ShareCoordinatorConfig config;
+    private final ClusterView cluster;
+    private final ShareSettings settings;
+    private final CoordinatorHeap heap;
+    private final CoordinatorHosting<ShareEvent> hosting;
+
+    /** Set before the first client request is accepted. */
+    private volatile @Nullable ShareStateStore states;
+
+    ShareCoordination(BrokerContext node, ShardHosts hosts, ClusterView cluster) {
+        this.vertx = node.vertx();
+        this.clock = node.clock();
+        this.broker = node.config();
+        this.config = broker.shares();
+        this.cluster = cluster;
+        this.settings = new ShareSettings(broker);
+        this.heap = new CoordinatorHeap(
+                node.heap().account(HeapUse.SHARES), ShareCoordinator.RESERVED_PERCENT, node.clock());
+        int updates = config.updatesPerSnapshot();
+        CoordinatorKind<ShareEvent> kind = new CoordinatorKind<>(
+                InternalTopics.SHARE_GROUP_STATE,
+                () -> new ShareCoordinator(updates, heap),
+                new ShareEventCodec(),
+                Effects.NONE,
+                config.writeTimeoutMs(),
+                config.loadBufferBytes());
+        this.hosting = hosts.of(kind);
+        hosting.reserveForFailover(heap);
+    }
+
+    /** Returns the image listeners, to be registered in this order after partition hosting. */
+    List<ImageListener> listeners() {
+        return List.of(settings, hosting);
+    }
+
+    Future<Void> start() {
+        return hosting.start(config.coordinatorInstances());
+    }
+
+    Future<Void> stop() {
+        return hosting.stop();
+    }
+
+    ShareSettings settings() {
+        return settings;
+    }
+
+    /** Handles the group coordinator's share group effects and delegates the rest to {@code others}. */
+    Effects effects(Effects others) {
+        return new ShareEffects(this::states, others);
+    }
+
+    ShareStateStore states() {
+        return Objects.requireNonNull(states, "the share coordinator has not started yet");
+    }
+
+    /** Starts serving share consumers. */
+    ShareService serve(
+            PeerCalls peers,
+            InternalTopicService topics,
+            FetchService fetches,
+            OffsetService offsets,
+            DeadLetterServices office,
+            AclAuthorizer access) {
+        RoutedShareStates routed = new RoutedShareStates(vertx, clock, peers, topics, config.stateTopic());
+        states = routed;
+        RoutedShareStates.serve(peers, cluster, hosting.directory()).await();
+        ShareServices services = new ShareServices(
+                vertx,
+                clock,
+                broker.nodeId(),
+                cluster,
+                access,
+                fetches,
+                offsets,
+                routed,
+                settings,
+                office.letters(),
+                office.alerts(),
+                office.acknowledgements(),
+                heap);
+        new ShareStateTrimmer(hosting.directory(), offsets, MAX_STATE_RECORDS).start(vertx);
+        return ShareService.start(services, broker.networkInstances(), config.maxSessions())
+                .await();
+    }
+}

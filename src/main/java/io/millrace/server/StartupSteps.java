@@ -1,0 +1,56 @@
+package io.millrace.server;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The completed startup steps, each with its shutdown action. The actions run in reverse order, and all run even if one
+ * fails. Confined to the thread that starts or stops the broker, except for {@link #undoing}.
+ */
+final class StartupSteps {
+    private static final Logger log = LoggerFactory.getLogger(StartupSteps.class);
+
+    private final Deque<Step> done = new ArrayDeque<>();
+    private volatile String undoing = "";
+
+    private record Step(String name, Undo undo) {}
+
+    /** The shutdown action of one step. */
+    @FunctionalInterface
+    interface Undo {
+        void run() throws Exception;
+    }
+
+    /** Records a completed step and its shutdown action. */
+    void done(String name, Undo undo) {
+        done.push(new Step(name, undo));
+    }
+
+    /**
+     * Undoes all steps in reverse order.
+     *
+     * @return whether all succeeded; failures are logged
+     */
+    boolean undo() {
+        boolean clean = true;
+        while (!done.isEmpty()) {
+            Step step = done.pop();
+            undoing = step.name();
+            try {
+                step.undo().run();
+            } catch (Exception failure) {
+                log.error("Failed to stop {}", step.name(), failure);
+                clean = false;
+            }
+        }
+        undoing = "";
+        return clean;
+    }
+
+    /** Returns the name of the step being undone, or an empty string. May be called from any thread. */
+    String undoing() {
+        return undoing;
+    }
+}

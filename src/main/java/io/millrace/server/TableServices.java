@@ -1,0 +1,119 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.http.cluster.RoutedOffsets;
+import io.millrace.http.cluster.RoutedReads;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.metadata.service.ConfigService;
+import io.millrace.feature.schemas.service.SchemaLookup;
+import io.millrace.feature.iceberg.table.rows.RangeTranslator;
+import io.millrace.feature.iceberg.runtime.DataFileReconciler;
+import io.millrace.feature.iceberg.runtime.DataFileReplicator;
+import io.millrace.feature.iceberg.runtime.DataFiles;
+import io.millrace.feature.iceberg.runtime.FileReads;
+import io.millrace.feature.iceberg.runtime.FileReplicaPlacement;
+import io.millrace.feature.iceberg.runtime.LocalDataFiles;
+import io.millrace.feature.iceberg.runtime.RegistrySchemas;
+import io.millrace.feature.iceberg.runtime.TableAlert;
+import io.millrace.feature.iceberg.runtime.TableLag;
+import io.millrace.feature.iceberg.runtime.TableMaintenance;
+import io.millrace.feature.iceberg.runtime.TableShards;
+import io.millrace.feature.iceberg.runtime.TableUpdateScheduler;
+import io.millrace.feature.iceberg.runtime.TableUpdater;
+import io.millrace.feature.iceberg.runtime.Tables;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wires the components of a broker that materialize topics as tables. Used only during broker startup, except for
+ * {@link #standings}.
+ */
+final class TableServices {
+    private final BrokerContext node;
+    private final ClusterView cluster;
+    private final BlockingPool reads;
+    private final TableShards shards;
+    /** Null until opened. */
+    private volatile @Nullable TableUpdateScheduler work;
+    /** Null until opened. */
+    private volatile @Nullable TableMaintenance upkeep;
+
+    TableServices(BrokerContext node, ClusterView cluster, BlockingPool reads, TableShards shards) {
+        this.node = node;
+        this.cluster = cluster;
+        this.reads = reads;
+        this.shards = shards;
+    }
+
+    /** Returns the status of the tables that this broker keeps up to date. */
+    List<TableLag> standings() {
+        TableUpdateScheduler open = work;
+        return open == null ? List.of() : open.standings();
+    }
+
+    /** Returns the problems found in the tables that this broker coordinates. */
+    List<TableAlert> findings(long nowMs) {
+        TableMaintenance open = upkeep;
+        List<TableAlert> found = new ArrayList<>(open == null ? List.of() : open.losses(nowMs));
+        standings().forEach(standing -> standing.complaint().ifPresent(found::add));
+        return found;
+    }
+
+    /** The components that the HTTP API needs. */
+    record Open(Tables tables, DataFiles files) {}
+
+    /** Starts the table tasks. They stop before everything started so far. */
+    Open open(
+            PeerCalls peers, RoutedReads records, RoutedOffsets offsets, SchemaLookup schemas, ConfigService configs) {
+        Supplier<UUID> random = () -> random(node.random());
+        LocalDataFiles folder = new LocalDataFiles(
+                node.config().logDirs().get(0), node.nodeId(), random, new DataFileReplicator(peers, node.nodeId()));
+        BlockingPool translators = new BlockingPool(node.vertx(), "millrace-tables", 1);
+        DataFiles files = new DataFiles(folder, node.nodeId(), reads, peers);
+        TableUpdater.Ports ports = new TableUpdater.Ports(
+                translators,
+                new TableRecords(records, offsets),
+                folder,
+                new FileReads(files),
+                new RegistrySchemas(schemas),
+                RangeTranslator::new,
+                new FileReplicaPlacement(cluster, node.nodeId()),
+                random);
+        TableUpdateScheduler begun = new TableUpdateScheduler(
+                node.vertx(),
+                node.clock(),
+                cluster,
+                topic -> configs.effective(topic).table(),
+                shards,
+                ports);
+        BlockingPool mergers = new BlockingPool(node.vertx(), "millrace-table-merges", 1);
+        TableMaintenance tidied =
+                new TableMaintenance(node.vertx(), node.clock(), cluster, configs::effective, shards, mergers, ports);
+        files.serve().await();
+        Runnable endFiles = new DataFileReconciler(
+                        node.vertx(), node.clock(), cluster, shards, folder, files, peers, node.nodeId())
+                .start();
+        begun.start();
+        work = begun;
+        tidied.start();
+        upkeep = tidied;
+        node.steps().done("the Iceberg tables", () -> {
+            endFiles.run();
+            Future.all(begun.stop(), tidied.stop()).await();
+            Future.all(translators.drain(), mergers.drain()).await();
+        });
+        return new Open(new Tables(node.vertx(), shards, begun, tidied), files);
+    }
+
+    /** Sets the version bits of a random UUID, as readers expect for table IDs. */
+    private static UUID random(RandomGenerator random) {
+        long version = (random.nextLong() & ~0xF000L) | 0x4000L;
+        return new UUID(version, (random.nextLong() >>> 2) | Long.MIN_VALUE);
+    }
+}

@@ -1,0 +1,104 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.InternalTopics;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.common.Clock;
+import io.millrace.common.memory.HeapUse;
+import io.millrace.common.config.TransactionConfig;
+import io.millrace.coordinator.CoordinatorHeap;
+import io.millrace.coordinator.runtime.CoordinatorHosting;
+import io.millrace.coordinator.runtime.CoordinatorKind;
+import io.millrace.coordinator.transaction.TransactionCoordinator;
+import io.millrace.coordinator.transaction.TransactionEvent;
+import io.millrace.coordinator.transaction.TransactionEventCodec;
+import io.millrace.coordinator.transaction.TransactionSettings;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.partition.service.HostedTransactionMarkers;
+import io.millrace.coordinator.transaction.service.HostedTransactionService;
+import io.millrace.coordinator.transaction.service.ProducerIdService;
+import io.millrace.coordinator.transaction.service.RoutedTransactionMarkers;
+import io.millrace.coordinator.transaction.service.RoutedTransactionVerification;
+import io.millrace.coordinator.transaction.service.TransactionEffects;
+import io.millrace.coordinator.transaction.service.TransactionMarkers;
+import io.millrace.coordinator.transaction.service.TransactionService;
+import io.millrace.coordinator.transaction.service.TransactionVerification;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+
+/** Wires the transaction coordinator of a broker and its access to partitions. Used only during broker startup. */
+final class TransactionCoordination {
+    /** How long an append to the internal topic, or a marker, may wait for the ISR. */
+    private static final int COMMIT_TIMEOUT_MS = 5_000;
+
+    /** How long a request may wait for the outcome of the previous transaction to be written. */
+    private static final long PATIENCE_MS = 500;
+
+    private final TransactionConfig config;
+    private final PeerCalls peers;
+    private final TransactionMarkers logMarkers;
+    private final TransactionVerification verification;
+    private final CoordinatorHosting<TransactionEvent> hosting;
+    private final TransactionService service;
+
+    TransactionCoordination(
+            BrokerContext node, ShardHosts hosts, ClusterView cluster, PeerCalls peers, ProducerIdService producerIds) {
+        Vertx vertx = node.vertx();
+        Clock clock = node.clock();
+        this.config = node.config().transactions();
+        this.peers = peers;
+        this.logMarkers = new HostedTransactionMarkers(vertx, clock, hosts.partitions(), cluster, COMMIT_TIMEOUT_MS);
+        this.verification = new RoutedTransactionVerification(cluster, peers);
+        TransactionSettings settings = new TransactionSettings(
+                this.config.maxTimeoutMs(),
+                this.config.idExpirationMs(),
+                this.config.expiryCheckIntervalMs(),
+                PATIENCE_MS);
+        CoordinatorHeap heap = new CoordinatorHeap(
+                node.heap().account(HeapUse.TRANSACTIONS), TransactionCoordinator.RESERVED_PERCENT, node.clock());
+        CoordinatorKind<TransactionEvent> kind = new CoordinatorKind<>(
+                InternalTopics.TRANSACTION_STATE,
+                () -> new TransactionCoordinator(settings, heap),
+                new TransactionEventCodec(),
+                new TransactionEffects(vertx, cluster, new RoutedTransactionMarkers(cluster, peers), producerIds),
+                COMMIT_TIMEOUT_MS,
+                this.config.loadBufferBytes());
+        this.hosting = hosts.of(kind);
+        hosting.reserveForFailover(heap);
+        this.service = new HostedTransactionService(hosting.directory(), cluster, producerIds);
+    }
+
+    /** Returns the image listener, to be registered after partition hosting. */
+    ImageListener listener() {
+        return hosting;
+    }
+
+    /**
+     * Starts serving other brokers and coordinating the shards that the metadata assigns to this broker.
+     *
+     * @param markers writes markers to all partitions that this broker leads
+     */
+    Future<Void> start(TransactionMarkers markers) {
+        return RoutedTransactionMarkers.serve(peers, markers)
+                .compose(served -> RoutedTransactionVerification.serve(peers, service))
+                .compose(served -> hosting.start(config.coordinatorInstances()));
+    }
+
+    Future<Void> stop() {
+        return hosting.stop();
+    }
+
+    TransactionService service() {
+        return service;
+    }
+
+    /** Returns the verification that runs before a transactional append. */
+    TransactionVerification verification() {
+        return verification;
+    }
+
+    /** Returns a writer that appends markers to the logs that this broker leads, without notifying other components. */
+    TransactionMarkers logMarkers() {
+        return logMarkers;
+    }
+}

@@ -1,0 +1,74 @@
+package io.millrace.server;
+
+import io.millrace.metadata.ImportedAcls;
+import io.millrace.metadata.ImportedQuotas;
+import io.millrace.metadata.ImportedTokens;
+import io.millrace.metadata.ImportedUsers;
+import io.millrace.metadata.KafkaRecord;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import io.millrace.common.config.key.ConfigTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the imported Kafka metadata that is retained but has no effect in Millrace, for the operator. */
+final class UnusedKafkaMetadata {
+    /**
+     * Not reported: these are either applied or, for topics and feature levels, only describe the Kafka installation
+     * itself.
+     */
+    private static final Set<String> NOT_MISSED =
+            Set.of(ImportedUsers.KIND, ImportedQuotas.KIND, "TopicRecord", "FeatureLevelRecord");
+
+    private static final String SETTING = "ConfigRecord";
+
+    private UnusedKafkaMetadata() {}
+
+    /**
+     * Returns one phrase per kind of unused metadata, or an empty list if everything is applied.
+     *
+     * @param changes the metadata that has a Millrace equivalent; configs in it that have no effect are listed like
+     *     broker configs
+     */
+    static List<String> names(
+            List<KafkaRecord> kept, List<MetadataChange> changes, boolean accessControlled, boolean withTokens) {
+        Map<String, List<KafkaRecord>> byKind =
+                kept.stream().collect(Collectors.groupingBy(KafkaRecord::kind, TreeMap::new, Collectors.toList()));
+        List<String> names = new ArrayList<>();
+        byKind.forEach((kind, records) -> {
+            if (kind.equals(ImportedAcls.KIND)) {
+                if (!accessControlled) {
+                    names.add("ACLs (" + records.size() + "), until authorizer.class.name is set");
+                }
+            } else if (kind.equals(ImportedTokens.KIND)) {
+                if (!withTokens) {
+                    names.add("delegation tokens (" + records.size() + "), until delegation.token.secret.key is set");
+                }
+            } else if (!kind.equals(SETTING) && !NOT_MISSED.contains(kind)) {
+                names.add(records.size() + " " + kind);
+            }
+        });
+        String settings = Stream.concat(
+                        byKind.getOrDefault(SETTING, List.of()).stream().map(record -> record.text("Name")),
+                        changes.stream().flatMap(UnusedKafkaMetadata::settings))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (!settings.isEmpty()) {
+            names.add("configs " + settings);
+        }
+        return names;
+    }
+
+    private static Stream<String> settings(MetadataChange change) {
+        return change instanceof BrokerConfigChanged node
+                ? node.overrides().keySet().stream()
+                        .filter(name -> ConfigTable.BROKER.find(name).isEmpty())
+                : Stream.empty();
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Imports the metadata of a Kafka data directory: replays Kafka's metadata log as Kafka does, and computes the
+ * resulting changes to the cluster metadata. May depend on cluster, record, config and common.
+ */
+@NullMarked
+package io.millrace.server.adoption;
+
+import org.jspecify.annotations.NullMarked;

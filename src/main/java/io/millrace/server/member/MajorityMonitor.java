@@ -1,0 +1,99 @@
+package io.millrace.server.member;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.Membership;
+import io.millrace.metadata.runtime.ImageListener;
+import io.millrace.common.OperationError;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether this broker is partitioned from the majority of the cluster. While it is, its view of the ISRs cannot
+ * change, and other brokers may have been elected for its partitions. Thread-safe because it publishes one immutable
+ * value, and each check, whether triggered by a membership or a metadata change, reads the current state of both.
+ */
+public final class MajorityMonitor implements ImageListener, Supplier<Optional<OperationError>> {
+    private static final Logger log = LoggerFactory.getLogger(MajorityMonitor.class);
+
+    private static final OperationError STOOD_STILL = new OperationError(
+            OperationError.Reason.SEPARATED,
+            "this broker was paused for several seconds, so leadership may have moved: refresh metadata"
+                    + " from another broker");
+
+    private final Membership membership;
+    private final ProcessPauseDetector processPauseDetector;
+    private volatile Optional<OperationError> refusal = Optional.empty();
+    private volatile Runnable whenSeparated = () -> {};
+
+    public MajorityMonitor(Membership membership, ClusterView cluster, ProcessPauseDetector processPauseDetector) {
+        this.membership = membership;
+        this.processPauseDetector = processPauseDetector;
+        membership.onChange(() -> look(cluster.image()));
+    }
+
+    /** Returns the reason why this broker cannot commit now; normally empty. */
+    @Override
+    public Optional<OperationError> get() {
+        Optional<OperationError> seen = refusal;
+        return seen.isEmpty() && processPauseDetector.isRecent() ? Optional.of(STOOD_STILL) : seen;
+    }
+
+    /** Returns whether this broker cannot reach a majority. */
+    boolean isSeparated() {
+        return refusal.isPresent();
+    }
+
+    /**
+     * Sets the task to run whenever this broker is found to be partitioned, replacing any earlier task. Runs it now if
+     * it already is.
+     */
+    void whenSeparated(Runnable task) {
+        whenSeparated =
+                task; // Set the task before reading the error. look() uses the opposite order, so at least one of the
+        // two sees both.
+        if (refusal.isPresent()) {
+            task.run();
+        }
+    }
+
+    @Override
+    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        look(current);
+        return Future.succeededFuture();
+    }
+
+    /** Returns how many registered brokers are reachable, including this one. */
+    static long seen(Membership membership, ClusterImage image) {
+        return membership.members().keySet().stream()
+                .filter(image.brokers()::containsKey)
+                .count();
+    }
+
+    private void look(ClusterImage image) {
+        int nodes = image.brokers().size();
+        long seen = seen(membership, image);
+        boolean separated = nodes > 0 && seen <= nodes / 2;
+        if (separated != refusal.isPresent()) {
+            log.warn(
+                    separated
+                            ? "Only {} of {} brokers are reachable. Rejecting acks=all writes until a majority is reachable"
+                            : "{} of {} brokers are reachable. Accepting acks=all writes again",
+                    seen,
+                    nodes);
+        }
+        refusal = separated
+                ? Optional.of(new OperationError(
+                        OperationError.Reason.SEPARATED,
+                        ("this broker can reach only %d of %d brokers, so leadership may have moved: refresh metadata"
+                                        + " from another broker")
+                                .formatted(seen, nodes)))
+                : Optional.empty();
+        if (separated) {
+            whenSeparated.run();
+        }
+    }
+}

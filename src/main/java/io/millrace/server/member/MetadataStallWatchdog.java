@@ -1,0 +1,55 @@
+package io.millrace.server.member;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.Membership;
+import io.millrace.common.Clock;
+import java.util.function.Consumer;
+
+/**
+ * Removes this broker from its cluster when a hung disk prevents it from applying metadata. Otherwise, for as long as
+ * the disk hangs, it would return stale leaders, accept no changes from clients and, as the controller, elect no
+ * leaders. The broker stays if the others would have no majority without it.
+ *
+ * <p>Confined to the disk monitoring thread.
+ */
+public final class MetadataStallWatchdog {
+    static final long PATIENCE_MS = 10_000;
+
+    private final Membership membership;
+    private final ClusterView cluster;
+    private final Clock clock;
+    private final Consumer<String> leave;
+    private long heldAtVersion = -1;
+    private long heldSinceMs;
+    private boolean hasLeft;
+
+    /** @param leave leaves the cluster and restarts the broker; takes the reason as a sentence fragment */
+    public MetadataStallWatchdog(Membership membership, ClusterView cluster, Clock clock, Consumer<String> leave) {
+        this.membership = membership;
+        this.cluster = cluster;
+        this.clock = clock;
+        this.leave = leave;
+    }
+
+    /** Must be called repeatedly while a disk hangs. */
+    public void diskHangs() {
+        long acted = cluster.image().version();
+        ClusterImage newest = cluster.newestImage();
+        if (hasLeft || acted == newest.version()) {
+            return;
+        }
+        if (acted != heldAtVersion) {
+            heldAtVersion = acted;
+            heldSinceMs = clock.monotonicMs();
+        } else if (clock.monotonicMs() - heldSinceMs >= PATIENCE_MS && othersAreAMajority(newest)) {
+            hasLeft = true;
+            leave.accept("stalled disk I/O prevents it from applying metadata, and other brokers can take over its"
+                    + " partitions. Check the disks in log.dirs and the kernel log for hung I/O");
+        }
+    }
+
+    private boolean othersAreAMajority(ClusterImage image) {
+        return MajorityMonitor.seen(membership, image) - 1 > image.brokers().size() / 2;
+    }
+}

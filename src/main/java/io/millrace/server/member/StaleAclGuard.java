@@ -1,0 +1,165 @@
+package io.millrace.server.member;
+
+import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterView;
+import io.millrace.metadata.Membership;
+import io.millrace.metadata.controller.Decision;
+import io.millrace.metadata.controller.FeatureLevelDecisions;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.Clock;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether this broker's credentials and ACLs may be stale because a majority could have changed them without it.
+ * This is the case while the broker is partitioned or after a long process pause, until a commit of its own proves that
+ * it has caught up. Stopped brokers change nothing, so the last survivor of a cluster is not stale.
+ *
+ * <p>Thread-safe because the published state is volatile; {@link #look} is confined to one context.
+ */
+public final class StaleAclGuard implements Supplier<Optional<OperationError>> {
+    private static final Logger log = LoggerFactory.getLogger(StaleAclGuard.class);
+
+    private static final long LOOK_MS = 500;
+    private static final long COMMIT_PATIENCE_SECONDS = 5;
+
+    /**
+     * A stopping broker keeps its port open briefly. A majority that was unreachable for longer may have made any
+     * change.
+     */
+    static final long FORGIVEN_MS = 3_000;
+
+    private static final Optional<OperationError> DOUBT = Optional.of(new OperationError(
+            OperationError.Reason.SEPARATED,
+            "this broker has lost contact with the quorum, so its credentials and ACLs may be stale:"
+                    + " refresh metadata from another broker"));
+
+    private final Vertx vertx;
+    private final Clock clock;
+    private final Membership membership;
+    private final ClusterView cluster;
+    private final MajorityMonitor majority;
+    private final MetadataCommands metadata;
+    private final boolean hasRules;
+
+    /** Cleared by a commit that proves this broker has caught up. */
+    private volatile boolean mayBeBehind;
+
+    /** True if no majority has run without this broker. */
+    private volatile boolean isSurvivor;
+
+    /** The start time of the first check since the last commit that found a possibly running majority. */
+    private OptionalLong outOfSightSinceMs = OptionalLong.empty();
+
+    private boolean wasLongOutOfSight;
+    private boolean isAsking;
+
+    /** @param hasRules whether ACLs are enforced */
+    public StaleAclGuard(
+            Vertx vertx,
+            Clock clock,
+            Membership membership,
+            ClusterView cluster,
+            MajorityMonitor majority,
+            MetadataCommands metadata,
+            boolean hasRules) {
+        this.vertx = vertx;
+        this.clock = clock;
+        this.membership = membership;
+        this.cluster = cluster;
+        this.majority = majority;
+        this.metadata = metadata;
+        this.hasRules = hasRules;
+    }
+
+    /** Checks periodically until Vert.x is closed. */
+    public void watch() {
+        vertx.setPeriodic(LOOK_MS, ignored -> look());
+    }
+
+    /** Returns the reason why produce and fetch requests are rejected now; normally empty. */
+    @Override
+    public Optional<OperationError> get() {
+        boolean doubts = majority.isSeparated()
+                ? !isSurvivor
+                : mayBeBehind || majority.get().isPresent();
+        return doubts && hasRights() ? DOUBT : Optional.empty();
+    }
+
+    private boolean hasRights() {
+        return hasRules || cluster.image().security().hasLogins();
+    }
+
+    /** Runs one check. The future completes when its requests have completed. */
+    Future<?> look() {
+        boolean isOut = majority.get().isPresent();
+        mayBeBehind |= isOut;
+        if (isAsking || !mayBeBehind) {
+            return Future.succeededFuture();
+        }
+        if (!hasRights()) {
+            mayBeBehind = isOut;
+            return Future.succeededFuture();
+        }
+        if (majority.isSeparated()) {
+            long beganMs = clock.monotonicMs();
+            return asking(
+                    vertx.executeBlocking(membership::stopped, false).onSuccess(stopped -> judge(stopped, beganMs)));
+        }
+        isSurvivor = false;
+        return isOut ? Future.succeededFuture() : asking(catchUp());
+    }
+
+    private Future<?> asking(Future<?> question) {
+        isAsking = true;
+        return question.onFailure(failed ->
+                        log.debug("The request failed and will be retried at the next check: {}", failed.toString()))
+                .andThen(answered -> isAsking = false);
+    }
+
+    private void judge(Set<Integer> stopped, long beganMs) {
+        ClusterImage image = cluster.image();
+        Set<Integer> elsewhere = new HashSet<>(image.brokers().keySet());
+        elsewhere.removeAll(membership.members().keySet());
+        elsewhere.removeAll(stopped);
+        boolean mayCommit = elsewhere.size() > image.brokers().size() / 2;
+        if (mayCommit && outOfSightSinceMs.isEmpty()) {
+            outOfSightSinceMs = OptionalLong.of(beganMs);
+        }
+        if (mayCommit && !wasLongOutOfSight && beganMs - outOfSightSinceMs.orElseThrow() > FORGIVEN_MS) {
+            wasLongOutOfSight = true;
+            log.warn(
+                    "Brokers {} may be changing users and ACLs without this broker. Rejecting reads and writes of"
+                            + " records until the quorum is reachable again",
+                    elsewhere);
+        }
+        isSurvivor = !mayCommit && !wasLongOutOfSight;
+    }
+
+    /** Older brokers do not support this commit. */
+    private Future<?> catchUp() {
+        boolean confirms = cluster.level() >= ChangeKind.TERM_CHECKS.number();
+        return metadata.submit(state ->
+                        new Decision<>(confirms ? List.of(FeatureLevelDecisions.confirm(state)) : List.of(), true))
+                .timeout(COMMIT_PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .onSuccess(outcome -> {
+                    if (outcome instanceof Outcome.Done) {
+                        mayBeBehind = false;
+                        outOfSightSinceMs = OptionalLong.empty();
+                        wasLongOutOfSight = false;
+                    }
+                });
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * Detects that this broker or another has dropped out of the cluster, and reacts to it. May use metadata,
+ * metadata.controller, metadata.runtime and common.
+ */
+@NullMarked
+package io.millrace.server.member;
+
+import org.jspecify.annotations.NullMarked;

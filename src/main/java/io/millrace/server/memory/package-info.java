@@ -1,0 +1,8 @@
+/**
+ * Monitors the broker's heap: warns as it fills, and exits a process that is stuck in garbage collection. May use
+ * common, http and common.metrics.
+ */
+@NullMarked
+package io.millrace.server.memory;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,85 @@
+package io.millrace.server.port;
+
+import io.millrace.common.Clock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.security.tls.KeyReloader;
+import io.millrace.security.tls.LoadedKeys;
+import io.millrace.security.tls.TlsSettings;
+import java.io.IOException;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys of one TLS port, and the listener that is notified when they are reloaded. Confined to one thread at a time.
+ */
+final class EncryptedPort {
+    private static final Logger log = LoggerFactory.getLogger(EncryptedPort.class);
+
+    private final String name;
+    private final Function<BrokerConfig, TlsSettings> settings;
+    private final BrokerConfig startup;
+    private final KeyReloader keys;
+    private Use use = (settings, keys) -> {};
+
+    /** Receives reloaded keys. */
+    @FunctionalInterface
+    interface Use {
+        void accept(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
+    }
+
+    /** Builds an object from TLS settings and keys. */
+    @FunctionalInterface
+    interface Making<T> {
+        T of(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException;
+    }
+
+    /**
+     * Loads the keys.
+     *
+     * @param settings extracts the port's TLS settings from the broker config
+     * @throws IOException with a user-facing message, if the keys are unusable
+     */
+    EncryptedPort(String name, BrokerConfig startup, Function<BrokerConfig, TlsSettings> settings, Clock clock)
+            throws IOException {
+        this.name = name;
+        this.startup = startup;
+        this.settings = settings;
+        try {
+            this.keys = new KeyReloader(name, settings.apply(startup), clock);
+        } catch (UnusableKeysException | IllegalArgumentException unusable) {
+            throw refused(unusable);
+        }
+    }
+
+    private IOException refused(Exception unusable) {
+        return new IOException("Cannot enable TLS for " + name + ": " + unusable.getMessage(), unusable);
+    }
+
+    <T> T make(Making<T> making) throws IOException {
+        try {
+            return making.of(settings.apply(startup), keys.current());
+        } catch (UnusableKeysException unusable) {
+            throw refused(unusable);
+        }
+    }
+
+    /** Registers {@code use} to receive reloaded keys. */
+    void whenRenewed(Use use) {
+        this.use = use;
+    }
+
+    /** Checks for new keys. Performs blocking file I/O. */
+    void look(BrokerConfig now) {
+        TlsSettings current = settings.apply(now);
+        keys.look(current).ifPresent(renewed -> {
+            try {
+                use.accept(current, renewed);
+            } catch (UnusableKeysException unusable) {
+                log.error(
+                        "{}: cannot load the new TLS keys, keeping the previous ones: {}", name, unusable.getMessage());
+            }
+        });
+    }
+}

@@ -1,0 +1,261 @@
+package io.millrace.server.port;
+
+import io.millrace.metadata.ClusterImage;
+import io.millrace.common.Clock;
+import io.millrace.common.Secret;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.HttpConfig;
+import io.millrace.common.config.Listener;
+import io.millrace.common.config.PortConfig;
+import io.millrace.http.HealthCheck;
+import io.millrace.http.server.HttpTls;
+import io.millrace.kafka.net.ListenerSecurity;
+import io.millrace.kafka.net.SaslPolicy;
+import io.millrace.kafka.net.TlsPort;
+import io.millrace.security.delegation.ClusterTokenDirectory;
+import io.millrace.security.delegation.DelegationTokens;
+import io.millrace.security.issuer.IdentityProvider;
+import io.millrace.security.issuer.IdentityProviders;
+import io.millrace.security.issuer.OidcLoginFlow;
+import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.security.login.TokenDirectory;
+import io.millrace.security.login.Users;
+import io.millrace.security.tls.LoadedKeys;
+import io.millrace.security.tls.TlsSettings;
+import io.millrace.security.token.IdentityProviderConfig;
+import io.millrace.security.token.OidcLoginConfig;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * TLS and authentication for a broker's ports. Keys are loaded before anything else starts, so that errors are reported
+ * immediately, and are reloaded when they change. Confined to the startup thread, then to one worker at a time.
+ */
+public final class PortSecurity {
+    private static final Logger log = LoggerFactory.getLogger(PortSecurity.class);
+    private static final long LOOK_INTERVAL_MS = 10_000;
+
+    private final Map<String, EncryptedPort> listeners = new HashMap<>();
+    private final Map<String, SaslPolicy> policies = new HashMap<>();
+    private final boolean isLoginNeededEverywhere;
+    private final Optional<EncryptedPort> http;
+    private final IdentityProviders identityProviders;
+    private final Optional<IdentityProvider> issuerOfHttp;
+    private final Optional<OidcLoginFlow> signIn;
+
+    /** The cluster's users; empty until this broker has the metadata. */
+    private volatile Users users = Users.NONE;
+
+    private volatile DelegationTokens tokens = DelegationTokens.NONE;
+
+    /**
+     * Loads the keys of all ports.
+     *
+     * @throws IOException with a user-facing message, if the keys are unusable
+     */
+    public PortSecurity(BrokerConfig config, Clock clock) throws IOException {
+        identityProviders = new IdentityProviders(clock);
+        for (Listener listener : config.listeners()) {
+            if (config.protocol(listener).hasLogin()) {
+                policies.put(listener.name(), policy(config, listener, clock));
+            }
+            if (config.protocol(listener).isEncrypted()) {
+                listeners.put(
+                        listener.name(),
+                        new EncryptedPort(
+                                "listener " + listener.name(),
+                                config,
+                                now -> TlsSettings.of(
+                                        now.of(listener), now.protocol(listener).hasLogin()),
+                                clock));
+            }
+        }
+        isLoginNeededEverywhere =
+                policies.size() == config.listeners().size() && UnauthenticatedPorts.isPasswordNeeded(config.http());
+        HttpConfig web = config.http();
+        PortConfig everywhere = new PortConfig(config, "");
+        issuerOfHttp = web.enabled() && web.login() ? issuer(everywhere) : Optional.empty();
+        signIn = web.enabled() && web.login() ? signIn(everywhere) : Optional.empty();
+        http = web.enabled() && web.tls().isPresent()
+                ? Optional.of(new EncryptedPort(
+                        "HTTP", config, now -> TlsSettings.of(now.http().tls().orElseThrow(), true), clock))
+                : Optional.empty();
+        if (isNeeded()) {
+            // This takes half a second of CPU time, so overlap it with log loading.
+            new Thread(TlsPort::isNative, "millrace-boringssl").start();
+        }
+    }
+
+    private SaslPolicy policy(BrokerConfig config, Listener listener, Clock clock) throws IOException {
+        try {
+            PortConfig port = config.of(listener);
+            Optional<IdentityProvider> issuer = issuer(new PortConfig(config, port.prefix() + "oauthbearer."));
+            if (issuer.isEmpty() && port.texts("sasl.enabled.mechanisms").contains("OAUTHBEARER")) {
+                log.warn(
+                        "OAUTHBEARER authentication is unavailable on listener {}: sasl.oauthbearer.jwks.endpoint.url"
+                                + " is not set",
+                        listener.name());
+            }
+            TokenDirectory ofCluster =
+                    ClusterTokenDirectory.of(config.delegationTokens().secretKey(), () -> tokens, clock);
+            return new SaslPolicy(port, listener, () -> users, ofCluster, issuer, clock);
+        } catch (IllegalArgumentException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        }
+    }
+
+    private Optional<IdentityProvider> issuer(PortConfig port) throws IOException {
+        try {
+            return identityProviders.of(port);
+        } catch (IllegalArgumentException | UnusableKeysException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        }
+    }
+
+    private Optional<OidcLoginFlow> signIn(PortConfig port) throws IOException {
+        try {
+            return OidcLoginConfig.of(port, IdentityProviderConfig.of(port))
+                    .map(settings -> issuerOfHttp.orElseThrow().signIn(settings));
+        } catch (IllegalArgumentException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        }
+    }
+
+    private boolean isNeeded() {
+        return !listeners.isEmpty() || http.isPresent();
+    }
+
+    /**
+     * Immediately closes the connections of users that were deleted, whose password changed, or whose delegation token
+     * ended.
+     */
+    public Future<Void> onImage(ClusterImage previous, ClusterImage current) {
+        Users now = current.security().users();
+        DelegationTokens tokensNow = current.security().tokens();
+        if (!now.equals(users) || !tokensNow.equals(tokens)) {
+            users = now;
+            tokens = tokensNow;
+            policies.values().forEach(SaslPolicy::usersChanged);
+        }
+        return Future.succeededFuture();
+    }
+
+    /** Returns the handshake handlers by listener name. Unsecured listeners have none. */
+    public Map<String, ListenerSecurity> gates(BrokerConfig config) throws IOException {
+        Map<String, ListenerSecurity> gates = new HashMap<>();
+        for (Listener listener : config.listeners()) {
+            EncryptedPort port = listeners.get(listener.name());
+            Optional<TlsPort> tls = Optional.empty();
+            if (port != null) {
+                TlsPort made = port.make(TlsPort::new);
+                port.whenRenewed(made::renew);
+                tls = Optional.of(made);
+            }
+            String anonymous = config.of(listener).text("anonymous.principal").orElseThrow();
+            gates.put(
+                    listener.name(),
+                    new ListenerSecurity(tls, Optional.ofNullable(policies.get(listener.name())), anonymous));
+        }
+        return gates;
+    }
+
+    /**
+     * Returns the TLS setup of the HTTP port, or empty if it uses plaintext.
+     *
+     * @param renewed notified when the keys are reloaded
+     */
+    public Optional<HttpTls> ofHttp(Consumer<HttpTls> renewed) throws IOException {
+        if (http.isEmpty()) {
+            return Optional.empty();
+        }
+        EncryptedPort port = http.get();
+        port.whenRenewed((settings, keys) -> renewed.accept(httpTls(settings, keys)));
+        return Optional.of(port.make(PortSecurity::httpTls));
+    }
+
+    private static HttpTls httpTls(TlsSettings settings, LoadedKeys keys) throws UnusableKeysException {
+        return new HttpTls(settings, keys, TlsPort::withAlert);
+    }
+
+    /** Starts fetching signing keys from the identity providers, which takes some time. */
+    public void askIssuers(Vertx vertx) {
+        identityProviders.start(vertx);
+    }
+
+    /** Stops polling the identity providers at shutdown. */
+    public void leaveIssuers() {
+        identityProviders.stop();
+    }
+
+    /**
+     * Returns the health checks for authentication. They never make the broker unhealthy, because passwords and
+     * verifiable tokens still work while an identity provider is unreachable.
+     */
+    public List<HealthCheck> checks() {
+        List<HealthCheck> checks = new ArrayList<>();
+        warning().ifPresent(warning -> checks.add(HealthCheck.good("login", warning)));
+        identityProviders.troubles().forEach(trouble -> checks.add(HealthCheck.good("issuer", trouble)));
+        return checks;
+    }
+
+    /** Returns instructions if every port requires authentication but no credentials exist yet, otherwise empty. */
+    public Optional<String> warning() {
+        return !isLoginNeededEverywhere || policies.values().stream().anyMatch(SaslPolicy::hasUsers)
+                ? Optional.empty()
+                : Optional.of(
+                        "inaccessible to clients: every port requires authentication, but no users exist. Define the"
+                                + " first user in listener.name.<name>.plain.sasl.jaas.config and restart the broker, then"
+                                + " create other users with 'millrace user create'");
+    }
+
+    /**
+     * Returns the passwords of users defined in listener configs, which also apply to HTTP. The first listener that
+     * defines a user wins.
+     */
+    public Map<String, Secret> passwords(BrokerConfig config) {
+        Map<String, Secret> passwords = new HashMap<>();
+        for (Listener listener : config.listeners()) {
+            SaslPolicy policy = policies.get(listener.name());
+            if (policy != null) {
+                policy.passwords().forEach(passwords::putIfAbsent);
+            }
+        }
+        return passwords;
+    }
+
+    /** Returns the single sign-on for the console, if configured. */
+    public Optional<OidcLoginFlow> signIn() {
+        return signIn;
+    }
+
+    /** Returns the identity provider whose tokens HTTP accepts, if any. */
+    public Optional<IdentityProvider> issuerOfHttp() {
+        return issuerOfHttp;
+    }
+
+    /** Starts checking periodically for new keys. */
+    public void watch(Vertx vertx, Supplier<BrokerConfig> config) {
+        if (isNeeded()) {
+            vertx.setPeriodic(
+                    LOOK_INTERVAL_MS,
+                    tick -> vertx.executeBlocking(() -> look(config.get()))
+                            .onFailure(failure -> log.error("Failed to check for new TLS keys", failure)));
+        }
+    }
+
+    private boolean look(BrokerConfig config) {
+        listeners.values().forEach(port -> port.look(config));
+        http.ifPresent(port -> port.look(config));
+        return true;
+    }
+}

@@ -1,0 +1,147 @@
+package io.millrace.server.port;
+
+import io.millrace.common.Clock;
+import io.millrace.common.FileErrorMessages;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ConfigException;
+import io.millrace.common.config.ConfigSource;
+import io.millrace.common.config.Listener;
+import io.millrace.server.address.LocalAddresses;
+import io.millrace.security.keys.UnusableKeysException;
+import io.millrace.security.own.GeneratedSecrets;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Implements {@code --listen ADDRESS}: remote clients connect with TLS and authentication, and the broker generates the
+ * required keys and credentials. Immutable.
+ *
+ * @param host the host, as in {@code listeners}
+ */
+public record SecureListenerSetup(String host, int port) {
+    private static final int USUAL_PORT = 9092;
+    private static final int LAST_PORT = 65_535;
+    private static final Pattern FORM = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^:/\\[\\]\\s,]+)(?::([0-9]{1,5}))?");
+    private static final Pattern BARE_V6 = Pattern.compile("[0-9a-fA-F.]*:[0-9a-fA-F.]*:[0-9a-fA-F:.]*");
+    private static final Pattern CERTIFIABLE = Pattern.compile("[A-Za-z0-9._-]+|[0-9a-fA-F:.]+");
+    private static final String NAME = "SASL_SSL";
+
+    /**
+     * Parses the option value.
+     *
+     * @throws ConfigException with a user-facing message
+     */
+    public static SecureListenerSetup of(String typed) throws ConfigException {
+        String address = typed.strip();
+        Matcher parts = FORM.matcher(BARE_V6.matcher(address).matches() ? "[" + address + "]" : address);
+        int port = parts.matches() && parts.group(2) != null ? Integer.parseInt(parts.group(2)) : USUAL_PORT;
+        if (!parts.matches() || port == 0 || port > LAST_PORT) {
+            throw new ConfigException("Invalid value '" + typed
+                    + "' for --listen: it must be a local address, such as 0.0.0.0 (all interfaces), 10.0.0.5 or"
+                    + " 10.0.0.5:9093.");
+        }
+        return new SecureListenerSetup(parts.group(1), port);
+    }
+
+    /**
+     * Generates the keys and initial credentials if they are missing, and returns the config overrides that use them.
+     *
+     * @param config the config without the overrides; explicit HTTP and super user configs are preserved
+     */
+    public Map<String, String> prepare(BrokerConfig config, Clock clock) throws ConfigException, IOException {
+        if (!config.cluster().isStandalone()) {
+            throw new ConfigException(
+                    "--listen generates certificates only for a standalone broker. In a cluster, give all brokers"
+                            + " certificates from the same CA and set listeners=SASL_SSL://ADDRESS:9092,"
+                            + " ssl.keystore.location=FILE, http.tls=true and http.login=true.");
+        }
+        Set<String> given = given(config);
+        if (given.contains("ssl.keystore.location") || given.contains("ssl.keystore.key")) {
+            throw new ConfigException(
+                    "--listen generates a certificate, but ssl.keystore is already configured. To use that"
+                            + " keystore, set listeners=SASL_SSL://" + host + ":" + port + " instead of --listen.");
+        }
+        GeneratedSecrets secrets = new GeneratedSecrets(config.logDirs().get(0).resolve("secrets"));
+        try {
+            secrets.prepare(names(config), bootstrap(config), Instant.ofEpochMilli(clock.nowMs()));
+        } catch (UnusableKeysException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        } catch (FileSystemException unusable) {
+            throw new IOException(
+                    "Cannot store the keys and credentials for --listen in "
+                            + secrets.directory().toAbsolutePath() + ": " + FileErrorMessages.of(unusable)
+                            + ". The data directory must be writable by this user. Use --data to choose another directory.",
+                    unusable);
+        }
+        Map<String, String> settings = new LinkedHashMap<>();
+        settings.put("http.host", plain(host));
+        settings.put("http.tls", "true");
+        settings.put("http.login", "true");
+        settings.put("super.users", "User:" + GeneratedSecrets.USER);
+        settings.keySet().removeAll(given);
+        settings.put("http.ssl.keystore.location", secrets.keys().toString());
+        settings.put(
+                "listener.name.sasl_ssl.ssl.keystore.location", secrets.keys().toString());
+        settings.put("listeners", NAME + "://" + host + ":" + port);
+        settings.put("security.secrets.dir", secrets.directory().toString());
+        return settings;
+    }
+
+    private static Set<String> given(BrokerConfig config) {
+        Set<String> given = new LinkedHashSet<>();
+        config.describe().stream()
+                .filter(value -> value.source() != ConfigSource.DEFAULT)
+                .forEach(value -> given.add(value.key().name()));
+        return given;
+    }
+
+    private static String plain(String host) {
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /** Returns the bootstrap address for clients. */
+    private String bootstrap(BrokerConfig config) throws IOException {
+        for (Listener advertised : config.advertisedListeners()) {
+            return bracketed(advertised.host()) + ":" + advertised.port();
+        }
+        boolean any = LocalAddresses.isAny(plain(host));
+        return bracketed(any ? LocalAddresses.address().getHostAddress() : plain(host)) + ":" + port;
+    }
+
+    private static String bracketed(String host) {
+        return host.contains(":") ? "[" + host.replaceFirst("%.*", "") + "]" : host;
+    }
+
+    /** Returns all names and addresses at which this host may be reached. */
+    private List<String> names(BrokerConfig config) throws IOException {
+        Set<String> names = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
+        if (!LocalAddresses.isAny(plain(host))) {
+            names.add(plain(host));
+        }
+        config.advertisedListeners().forEach(advertised -> names.add(advertised.host()));
+        try {
+            names.add(InetAddress.getLocalHost().getHostName());
+        } catch (UnknownHostException nameless) {
+            names.add("localhost");
+        }
+        NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> !address.isLoopbackAddress())
+                .forEach(address -> names.add(address.getHostAddress().replaceFirst("%.*", "")));
+        List<String> certifiable = new ArrayList<>(names);
+        certifiable.removeIf(name -> !CERTIFIABLE.matcher(name).matches());
+        return certifiable;
+    }
+}

@@ -1,0 +1,149 @@
+package io.millrace.server.port;
+
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.common.config.ClusterConfig;
+import io.millrace.common.config.HttpConfig;
+import io.millrace.common.config.Listener;
+import io.millrace.common.config.PortConfig;
+import io.millrace.http.HealthCheck;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reports the ports that other hosts can reach without authentication, unless the operator has declared this
+ * intentional. Stateless.
+ */
+public final class UnauthenticatedPorts {
+    private static final String OPEN = "OPEN to the network without a login";
+
+    private UnauthenticatedPorts() {}
+
+    /**
+     * Returns a listener's security label for the ready line, or an empty string if it is unauthenticated but only
+     * reachable locally.
+     */
+    public static String mark(BrokerConfig config, Listener listener) {
+        List<String> words = new ArrayList<>();
+        if (config.protocol(listener).isEncrypted()) {
+            words.add("TLS");
+        }
+        if (config.protocol(listener).hasLogin()) {
+            words.add("login");
+        } else if (isOpen(config, listener)) {
+            words.add(OPEN);
+        }
+        return words.isEmpty() ? "" : " (" + String.join(", ", words) + ")";
+    }
+
+    /** Returns the security label for HTTP. The URL scheme already indicates TLS. */
+    public static String markOfHttp(BrokerConfig config) {
+        return isHttpOpen(config) ? " (" + OPEN + ")" : "";
+    }
+
+    private static boolean isOpen(BrokerConfig config, Listener listener) {
+        return !knowsWhoComes(config, listener) && !config.isOpenAcknowledged() && isReachable(listener.host());
+    }
+
+    private static boolean isHttpOpen(BrokerConfig config) {
+        return config.http().enabled()
+                && !knowsWhoComes(config.http())
+                && !config.isOpenAcknowledged()
+                && isReachable(config.http().host());
+    }
+
+    /** Returns the ports that accept unauthenticated clients, even if only from this host. */
+    public static List<String> withoutLogin(BrokerConfig config) {
+        List<String> ports = new ArrayList<>();
+        config.listeners().stream()
+                .filter(listener -> !knowsWhoComes(config, listener))
+                .forEach(listener -> ports.add("listener " + listener.name()));
+        if (config.http().enabled() && !knowsWhoComes(config.http())) {
+            ports.add("HTTP");
+        }
+        return ports;
+    }
+
+    private static boolean knowsWhoComes(BrokerConfig config, Listener listener) {
+        return config.protocol(listener).hasLogin()
+                || (config.protocol(listener).isEncrypted() && wantsCertificate(config.of(listener)));
+    }
+
+    private static boolean knowsWhoComes(HttpConfig http) {
+        return http.login()
+                || http.tls().filter(UnauthenticatedPorts::wantsCertificate).isPresent();
+    }
+
+    /** Returns whether HTTP rejects clients that present only a certificate, or no credentials. */
+    static boolean isPasswordNeeded(HttpConfig http) {
+        return !http.enabled()
+                || (http.login()
+                        && http.tls()
+                                .flatMap(port -> port.text("ssl.client.auth"))
+                                .filter(wish -> !"none".equalsIgnoreCase(wish))
+                                .isEmpty());
+    }
+
+    private static boolean wantsCertificate(PortConfig port) {
+        return port.text("ssl.client.auth").filter("required"::equalsIgnoreCase).isPresent();
+    }
+
+    /** Returns whether other hosts can reach an address. An empty host means all interfaces. */
+    private static boolean isReachable(String host) {
+        try {
+            return host.isEmpty() || !InetAddress.getByName(host).isLoopbackAddress();
+        } catch (UnknownHostException unknown) {
+            return true; // Binding the port will fail too, and that error reports the cause.
+        }
+    }
+
+    /** Returns a warning that lists the open ports, or empty if there are none. */
+    public static Optional<String> warning(BrokerConfig config) {
+        List<String> open = new ArrayList<>();
+        for (Listener listener : config.listeners()) {
+            if (isOpen(config, listener)) {
+                open.add("listener " + listener.name());
+            }
+        }
+        if (isHttpOpen(config)) {
+            open.add("HTTP");
+        }
+        return open.isEmpty()
+                ? Optional.empty()
+                : Optional.of(OPEN + ": " + String.join(", ", open)
+                        + ". Any client that can reach this broker can read and change all data. Start it with --listen"
+                        + " ADDRESS, or configure a SASL_SSL listener and http.login=true. If this is intended, set"
+                        + " security.open.acknowledged=true");
+    }
+
+    /** Returns health checks for the open ports. They do not make the broker unhealthy. */
+    public static List<HealthCheck> checks(BrokerConfig config) {
+        List<HealthCheck> checks = new ArrayList<>();
+        warning(config).ifPresent(warning -> checks.add(HealthCheck.good("login", warning)));
+        warningOfCluster(config).ifPresent(warning -> checks.add(HealthCheck.good("cluster", warning)));
+        return checks;
+    }
+
+    /** Returns a warning if the inter-broker port is open. May perform DNS lookups. */
+    public static Optional<String> warningOfCluster(BrokerConfig config) {
+        return isClusterOpen(config)
+                ? Optional.of("OPEN to unauthenticated brokers: any host that can reach its cluster port can join and"
+                        + " modify the cluster. Run 'millrace cluster ca' and set cluster.ca to enable mutual TLS. If"
+                        + " this is intended, set security.open.acknowledged=true")
+                : Optional.empty();
+    }
+
+    /** Returns whether other hosts can reach the inter-broker port without a certificate. */
+    private static boolean isClusterOpen(BrokerConfig config) {
+        ClusterConfig cluster = config.cluster();
+        boolean isGuarded = cluster.isAuthorityRequired()
+                && (cluster.authority().isPresent() || cluster.tls().isPresent());
+        List<String> own = cluster.listen().map(List::of).orElseGet(cluster::nodes);
+        return !isGuarded
+                && !config.isOpenAcknowledged()
+                && (cluster.hazelcast().isPresent()
+                        || own.stream().anyMatch(address -> isReachable(address.replaceFirst(":[0-9]*$", ""))));
+    }
+}

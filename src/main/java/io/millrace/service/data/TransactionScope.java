@@ -1,9 +1,0 @@
-package io.millrace.service.data;
-
-/**
- * The transaction that a produce request belongs to. Immutable.
- *
- * @param adds whether writing to a partition adds it to the transaction (transaction version 2); otherwise the producer
- *     has already added it
- */
-public record TransactionScope(String transactionalId, boolean adds) {}

@@ -1,9 +1,0 @@
-/**
- * Broker metrics, collected on demand from the state that partitions, logs, the metadata image and the JVM publish, and
- * named as Kafka dashboards and alerting rules expect. Also the diagnostic views: history, replicas and hot keys. May
- * depend on metrics, service, partition, storage, record, cluster, coordinator.group and common.
- */
-@NullMarked
-package io.millrace.service.figures;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * File-level support for log directories: file names, atomically replaced small files, and delayed deletion. May use
- * common.
- */
-@NullMarked
-package io.millrace.storage.file;
-
-import org.jspecify.annotations.NullMarked;

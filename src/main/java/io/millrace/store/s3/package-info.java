@@ -1,8 +1,0 @@
-/**
- * A Vert.x client for S3-compatible object stores, with request signing, multipart uploads and retries. It connects
- * only to the configured endpoint. May use common.
- */
-@NullMarked
-package io.millrace.store.s3;
-
-import org.jspecify.annotations.NullMarked;

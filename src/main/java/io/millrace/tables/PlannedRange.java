@@ -1,4 +1,0 @@
-package io.millrace.tables;
-
-/** The offsets of a partition that are planned for the next commit. Immutable. */
-record PlannedRange(int partition, long fromInclusive, long toExclusive) {}

@@ -1,8 +1,0 @@
-package io.millrace.tables;
-
-/**
- * An alert about a table. Immutable.
- *
- * @param kind the alert name, which together with the table identifies the alert while it is active
- */
-public record TableAlert(String kind, String table, String sentence) {}

@@ -1,8 +1,0 @@
-/**
- * One Micrometer registry for Vert.x, JVM and broker metrics, and its Prometheus exposition. This is the only package
- * that depends on Micrometer and Prometheus; to export metrics elsewhere, add a registry here. May depend on metrics.
- */
-@NullMarked
-package io.millrace.telemetry;
-
-import org.jspecify.annotations.NullMarked;

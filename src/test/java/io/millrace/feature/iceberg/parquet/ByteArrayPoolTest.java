@@ -1,0 +1,28 @@
+package io.millrace.feature.iceberg.parquet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ByteArrayPoolTest {
+    private final ByteArrayPool spares = new ByteArrayPool();
+
+    @Test
+    void anArrayThatWasGivenBackIsTakenOnce() {
+        byte[] first = spares.take(100_000);
+        spares.give(first);
+
+        assertThat(spares.take(70_000)).isSameAs(first).hasSize(1 << 17);
+        assertThat(spares.take(70_000)).isNotSameAs(first);
+    }
+
+    @Test
+    void smallAndHugeOnesAreNotKept() {
+        for (int size : new int[] {64, 8 << 20}) {
+            byte[] array = spares.take(size);
+            spares.give(array);
+
+            assertThat(spares.take(size)).hasSize(size).isNotSameAs(array);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+package io.millrace.feature.iceberg.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.common.Outcome;
+import io.millrace.cluster.rpc.PeerCalls;
+import io.millrace.cluster.rpc.PeerRequest;
+import io.millrace.feature.iceberg.table.DataFileFactory.NewFile;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LocalDataFilesTest {
+    private static final String TABLE = "25333c6b-e6a1-41c3-b345-affb7e33e564";
+    private static final Instant OLD = Instant.ofEpochSecond(1_000);
+    private static final Instant YOUNG = Instant.ofEpochSecond(3_000);
+
+    private final Path home;
+    private final LocalDataFiles folder;
+    private long files;
+
+    LocalDataFilesTest(@TempDir Path home) {
+        this.home = home;
+        this.folder = new LocalDataFiles(home, 1, () -> new UUID(0, files), new DataFileReplicator(new Alone(), 1));
+    }
+
+    private static final class Alone implements PeerCalls {
+        @Override
+        public <Q, R> Future<Outcome<R>> call(int nodeId, PeerRequest<Q, R> kind, Q question, long timeoutMs) {
+            throw new AssertionError("there is no node " + nodeId);
+        }
+
+        @Override
+        public <Q, R> Future<Void> serve(PeerRequest<Q, R> kind, Function<Q, Future<Outcome<R>>> answerer) {
+            throw new AssertionError("nobody asks");
+        }
+    }
+
+    private Path path(String name) {
+        return home.resolve("millrace.tables").resolve(TABLE).resolve(name);
+    }
+
+    private String write(Instant time) throws IOException {
+        files++;
+        NewFile file = folder.ofTable(TABLE, List.of()).create();
+        file.bytes().write(new byte[10]);
+        file.bytes().close();
+        Files.setLastModifiedTime(path(file.name()), FileTime.from(time));
+        return file.name();
+    }
+
+    @Test
+    void removesOldFilesThatNoTableHas() throws IOException {
+        String named = write(OLD);
+        String orphan = write(OLD);
+        String inWork = write(YOUNG);
+
+        int removed = folder.sweep(TABLE, Set.of(named), Instant.ofEpochSecond(2_000));
+
+        assertThat(removed).isEqualTo(1);
+        assertThat(path(orphan)).doesNotExist();
+        assertThat(path(named)).exists();
+        assertThat(path(inWork)).exists();
+    }
+
+    @Test
+    void aFullDiskIsNamedAndNotFilledFurther() throws IOException {
+        write(OLD);
+        files++;
+        Path full = path("1-" + new UUID(0, files) + ".parquet");
+        Files.createSymbolicLink(full, Path.of("/dev/full"));
+        NewFile file = folder.ofTable(TABLE, List.of()).create();
+
+        assertThatThrownBy(() -> file.bytes().write(new byte[1 << 20]))
+                .hasMessageStartingWith("Cannot write to " + full.getParent() + ": ");
+        assertThat(Files.exists(full, LinkOption.NOFOLLOW_LINKS)).isFalse();
+    }
+
+    @Test
+    void thereIsNothingOutsideOfATable() throws IOException {
+        String name = write(OLD);
+
+        for (String other : List.of("../" + name, name + "\0", name + ".part", "..", "")) {
+            assertThatThrownBy(() -> folder.read(TABLE, other, 0, 10)).isInstanceOf(NoSuchFileException.class);
+        }
+        assertThat(folder.read(TABLE, name, 0, 100).sizeBytes()).isEqualTo(10);
+    }
+}

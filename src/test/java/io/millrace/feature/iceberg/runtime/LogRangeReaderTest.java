@@ -1,0 +1,101 @@
+package io.millrace.feature.iceberg.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.partition.waiting.BlockingPool;
+import io.millrace.log.record.RecordBatchBuilder;
+import io.millrace.feature.iceberg.table.DataFileFactory;
+import io.millrace.feature.iceberg.table.TableColumns;
+import io.millrace.feature.iceberg.table.rows.RangeTranslation.Translated;
+import io.millrace.feature.iceberg.table.rows.RangeTranslator;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LogRangeReaderTest {
+    private static final int RECORD_COUNT_AT = 57;
+    private static final int LAST_OFFSET_DELTA_AT = 23;
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void stop() {
+        vertx.close().await();
+    }
+
+    /** A partition with three offsets. */
+    private record OneBatch(Supplier<ByteBuffer> batch) implements TableLog {
+        @Override
+        public Future<Outcome<Long>> start(TopicRegistration topic, int partition) {
+            return Future.succeededFuture(Outcome.done(0L));
+        }
+
+        @Override
+        public Future<Outcome<Long>> end(TopicRegistration topic, int partition) {
+            return Future.succeededFuture(Outcome.done(3L));
+        }
+
+        @Override
+        public Future<Outcome<Long>> openEnd(TopicRegistration topic, int partition) {
+            return end(topic, partition);
+        }
+
+        @Override
+        public Future<Outcome<Found>> read(TopicRegistration topic, int partition, long offset, int maxBytes) {
+            return Future.succeededFuture(Outcome.done(new Found(List.of(), batch.get())));
+        }
+    }
+
+    private Translated copy(Supplier<ByteBuffer> batch) throws IOException {
+        DataFileFactory files = () -> new DataFileFactory.NewFile("file", OutputStream.nullOutputStream());
+        TopicRegistration topic = new TopicRegistration(new TopicId(1, 2), "orders", Map.of(), List.of());
+        try (RangeTranslator translation = new RangeTranslator(
+                TableColumns.FIRST, files, files, tag -> Outcome.refused(Reason.INVALID_RECORD, "none"))) {
+            new LogRangeReader(
+                            vertx.getOrCreateContext(),
+                            new BlockingPool(vertx, "copy", 1),
+                            new OneBatch(batch),
+                            topic,
+                            List.of(new PlannedRange(0, 0, 3)),
+                            LogRangeReader.into(translation),
+                            () -> false)
+                    .run()
+                    .await();
+            return translation.finish();
+        }
+    }
+
+    @Test
+    void reportsTheRestOfACorruptBatchAsRejected() throws IOException {
+        ByteBuffer claimsThree = RecordBatchBuilder.plain()
+                .append(1, null, ByteBuffer.allocate(1))
+                .build();
+        claimsThree.putInt(RECORD_COUNT_AT, 3).putInt(LAST_OFFSET_DELTA_AT, 2);
+
+        Translated translated = copy(() -> claimsThree);
+
+        assertThat(translated.files().get(0).rowCount()).isEqualTo(1);
+        assertThat(translated.reasons())
+                .containsOnlyKeys("The record batch is corrupt: offsets 1 to 2 cannot be read.");
+    }
+
+    @Test
+    void failsInsteadOfHangingWhenAReadThrows() {
+        assertThatThrownBy(() -> copy(() -> {
+                    throw new IllegalStateException("broken");
+                }))
+                .hasMessage("broken");
+    }
+}

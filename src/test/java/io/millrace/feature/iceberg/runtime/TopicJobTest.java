@@ -1,0 +1,41 @@
+package io.millrace.feature.iceberg.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.TableSettings;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class TopicJobTest {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final TopicJob job = new TopicJob(
+            new TopicRegistration(new TopicId(1, 2), "orders", Map.of(), List.of()),
+            new TableSettings(true, false, 10_000, 0, 2_000, 0, -1),
+            0);
+
+    @Test
+    void aTransactionThatStaysOpenHoldsTheTableBack() {
+        for (int second = 0; second <= 90; second += 10) {
+            job.seesOpen(List.of(new OpenRange(3, 17, 20 + second)), second * SECOND);
+            job.sees(0, 1, second * SECOND);
+        }
+
+        assertThat(job.standing(90 * SECOND).complaint().orElseThrow().sentence())
+                .contains("Table orders", "93 records", "1 min 30 s", "transaction", "offset 17 of partition 3")
+                .endsWith("millrace transaction list --state ongoing.");
+    }
+
+    @Test
+    void transactionsThatComeAndGoDoNot() {
+        for (int second = 0; second <= 90; second += 10) {
+            job.seesOpen(List.of(new OpenRange(3, 17 + second, 20 + second)), second * SECOND);
+            job.sees(0, 1, second * SECOND);
+        }
+
+        assertThat(job.standing(90 * SECOND).complaint()).isEmpty();
+    }
+}

@@ -1,0 +1,72 @@
+package io.millrace.feature.mirror.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.feature.mirror.compare.FailbackProgressGroup;
+import io.millrace.feature.mirror.compare.FailbackProgressGroup.Written;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class FailbackOffsetTranslatorTest {
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    private final FailbackOffsetTranslator offsets = new FailbackOffsetTranslator();
+
+    @Test
+    void keepsOffsetsOfWhatBothHaveAndNeverSkipsARecordBehindThat() {
+        offsets.begin(ORDERS, "100", 100, 101);
+        offsets.add(ORDERS, 110, 112);
+        offsets.add(ORDERS, 120, 123);
+
+        assertThat(offsets.of(ORDERS, 42)).isEqualTo(42);
+        assertThat(offsets.of(ORDERS, 100)).isEqualTo(100);
+        assertThat(offsets.of(ORDERS, 105)).isEqualTo(101);
+        assertThat(offsets.of(ORDERS, 110)).isEqualTo(112);
+        assertThat(offsets.of(ORDERS, 119)).isEqualTo(112);
+        assertThat(offsets.of(ORDERS, 500)).isEqualTo(123);
+    }
+
+    @Test
+    void beginsWhereBothPartWhenItDoesNotKnowBetter() {
+        offsets.begin(ORDERS, "100", 200, 210);
+
+        assertThat(offsets.of(ORDERS, 150)).isEqualTo(100);
+        assertThat(offsets.of(ORDERS, 200)).isEqualTo(210);
+    }
+
+    @Test
+    void sendsAGroupNotMuchFartherBackThanItIsWhenItWasStartedAgain() {
+        offsets.begin(ORDERS, "100", 100, 101);
+        for (int next = 200; next <= 1_000_000; next += 100) {
+            offsets.add(ORDERS, next, next + next / 100);
+        }
+        String marks = offsets.marks(ORDERS);
+        FailbackOffsetTranslator again = new FailbackOffsetTranslator();
+
+        again.begin(ORDERS, marks, 1_000_100, 1_010_101);
+
+        assertThat(marks.length()).isLessThan(1_000);
+        assertThat(again.of(ORDERS, 100)).isEqualTo(100);
+        assertThat(again.of(ORDERS, 1_000_000)).isEqualTo(1_010_000);
+        for (int lag = 100; lag < 500_000; lag *= 2) {
+            long exact = offsets.of(ORDERS, 1_000_000 - lag);
+            assertThat(again.of(ORDERS, 1_000_000 - lag)).isBetween(exact - lag * 11 / 10 - 200, exact);
+        }
+    }
+
+    @Test
+    void readsTheSameOffsetsFromProgressWithAndWithoutWhatWasWritten() {
+        String older = "100 120:123 110:112";
+        String newer = FailbackProgressGroup.with(older, new Written(134, 2), 7);
+
+        offsets.begin(ORDERS, newer, 130, 135);
+
+        assertThat(FailbackOffsetTranslator.last(newer)).isEqualTo(FailbackOffsetTranslator.last(older));
+        assertThat(offsets.of(ORDERS, 115)).isEqualTo(112);
+        assertThat(offsets.of(ORDERS, 125)).isEqualTo(123);
+        assertThat(FailbackProgressGroup.writtenAtMost(130, newer)).isEqualTo(new Written(134, 2));
+        assertThat(FailbackProgressGroup.deletedOffsets(newer)).isEqualTo(7);
+        assertThat(FailbackProgressGroup.deletedOffsets(older)).isZero();
+        assertThat(FailbackProgressGroup.writtenAtMost(130, older)).isEqualTo(new Written(134, 0));
+    }
+}

@@ -1,0 +1,95 @@
+package io.millrace.feature.mirror.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.NameFilter;
+import io.millrace.common.TopicId;
+import io.millrace.feature.mirror.runtime.MirrorHealthChecks.Finding;
+import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
+import io.millrace.feature.mirror.runtime.OpenLinks.Place;
+import io.millrace.log.file.FileOpener;
+import io.millrace.testkit.HostedNode;
+import io.millrace.testkit.ManualClock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MirrorHealthChecksTest {
+    private static final int BEHIND_MAX_MS = 1_000;
+
+    private final ManualClock clock = new ManualClock(0);
+    private final HostedNode node;
+    private final MirroredPartition partition;
+    private final MirrorHealthChecks findings;
+
+    /** A copy with three records. */
+    MirrorHealthChecksTest(@TempDir Path dir) throws IOException {
+        node = new HostedNode(dir, 1, FileOpener.SYSTEM);
+        TopicId id = node.createTopic("orders", 1, Map.of());
+        for (int record = 0; record < 3; record++) {
+            node.appended(id, 0);
+        }
+        partition =
+                new MirroredPartition(node.directory.find(id, 0).orElseThrow(), node.vertx.getOrCreateContext(), clock);
+        MirrorLink link = new MirrorLink("east", Map.of(), NameFilter.ALL, NameFilter.ALL, 0);
+        OpenLink open = new OpenLink(
+                link, Optional.empty(), Optional.empty(), Map.of(new Place(id, 0), partition), new LinkHealth(clock));
+        findings = new MirrorHealthChecks(() -> Map.of("east", open), BEHIND_MAX_MS);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    @Test
+    void saysWhenACopyThatWasCompleteLacksRecordsForTooLong() {
+        partition.sourceHas(0, 3);
+        partition.sourceHas(0, 1_000);
+        clock.advanceMs(BEHIND_MAX_MS);
+        assertThat(findings.standing()).isEmpty();
+
+        clock.advanceMs(1);
+
+        assertThat(findings.standing()).extracting(Finding::kind).containsExactly("mirror_behind");
+        partition.sourceHas(0, 3);
+        assertThat(findings.standing()).isEmpty();
+    }
+
+    @Test
+    void saysNothingOfAFirstCopy() {
+        partition.sourceHas(0, 1_000);
+        clock.advanceMs(10 * BEHIND_MAX_MS);
+
+        assertThat(findings.standing()).isEmpty();
+    }
+
+    @Test
+    void saysWhenASourceThatDeletesRecordsComesNearToThoseThatAreMissing() {
+        partition.sourceHas(0, 3);
+        partition.sourceHas(0, 1_000);
+        clock.advanceMs(2 * BEHIND_MAX_MS);
+        assertThat(findings.standing()).extracting(Finding::kind).doesNotContain("mirror_overtaken");
+
+        partition.sourceHas(2, 1_000);
+
+        assertThat(findings.standing()).extracting(Finding::kind).contains("mirror_overtaken");
+    }
+
+    @Test
+    void saysWhyNothingComes() {
+        partition.sourceHas(0, 3);
+        partition.stalls("The source is asleep.");
+        clock.advanceMs(2 * BEHIND_MAX_MS);
+
+        assertThat(findings.standing())
+                .filteredOn(finding -> finding.kind().equals("mirror_stalled"))
+                .extracting(Finding::sentence)
+                .containsExactly("Mirroring of orders-0 is stalled: The source is asleep.");
+    }
+}

@@ -1,0 +1,63 @@
+package io.millrace.feature.queues.http.dlq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.http.ApiHandler;
+import io.millrace.http.ApiReply;
+import io.millrace.http.ApiRequest;
+import io.millrace.http.HttpMemory;
+import io.millrace.http.RequestRejectedException;
+import io.millrace.feature.queues.http.dlq.DeadLetterScanRequests.Asker;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DeadLetterScanRequestsTest {
+    private final HttpMemory memory = new HttpMemory(5 << 20); // For one at a time.
+    private final long[] nowMs = {0};
+    private final DeadLetterScanRequests deadLetterScanRequests = new DeadLetterScanRequests(memory, () -> nowMs[0]);
+    private final List<Asker> present = new ArrayList<>();
+    private final Promise<ApiReply> answer = Promise.promise();
+    private final ApiHandler handler = deadLetterScanRequests.waiting((request, asker) -> {
+        present.add(asker);
+        return answer.future();
+    });
+
+    private static ApiRequest request(String exchange) {
+        return new ApiRequest(HttpMethod.GET, "/", Map.of(), Map.of(), Map.of(), Buffer.buffer()).named(exchange);
+    }
+
+    @Test
+    void endsWhatAClientWaitedForThatIsGone() {
+        handler.handle(request("one"));
+
+        deadLetterScanRequests.left(request("other"));
+        assertThat(present.get(0).isOver()).isFalse();
+        deadLetterScanRequests.left(request("one"));
+        assertThat(present.get(0).isOver()).isTrue();
+    }
+
+    @Test
+    void letsNobodyWaitForever() {
+        handler.handle(request("one"));
+
+        nowMs[0] = 60_000;
+
+        assertThat(present.get(0).isOver()).isTrue();
+        assertThat(Asker.patient().isOver()).isFalse();
+    }
+
+    @Test
+    void refusesMoreThanThereIsMemoryFor() {
+        handler.handle(request("one"));
+
+        assertThatThrownBy(() -> handler.handle(request("two"))).isInstanceOf(RequestRejectedException.class);
+        answer.complete(ApiReply.noContent());
+        assertThat(memory.usedBytes()).isZero();
+    }
+}

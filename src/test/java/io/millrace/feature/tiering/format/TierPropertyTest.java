@@ -1,0 +1,23 @@
+package io.millrace.feature.tiering.format;
+
+import io.millrace.testkit.Seeds;
+import java.util.Random;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+
+/** Random lives of a tiered partition: every committed record is somewhere, and the newest list in the store names nothing that is gone. */
+class TierPropertyTest {
+    private static final int LIVES = 200;
+    private static final int STEPS = 600;
+
+    @RepeatedTest(5)
+    void keepsEveryRecordSomewhere(RepetitionInfo repetition) {
+        Random random = Seeds.random("TierPropertyTest", repetition.getCurrentRepetition());
+        for (int life = 0; life < LIVES; life++) {
+            TierWorld world = new TierWorld(new Random(random.nextLong()));
+            for (int step = 0; step < STEPS; step++) {
+                world.step();
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.millrace.feature.tiering.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.Secret;
+import io.millrace.feature.tiering.format.ObjectNames;
+import io.millrace.feature.tiering.s3.Checksums;
+import io.millrace.feature.tiering.s3.Credentials;
+import io.millrace.feature.tiering.s3.ObjectStore;
+import io.millrace.feature.tiering.s3.StoreAddress;
+import io.millrace.feature.tiering.s3.StoreSettings;
+import io.millrace.feature.tiering.s3.TransferThrottle;
+import io.millrace.testkit.ManualClock;
+import io.millrace.testkit.MemoryStore;
+import io.millrace.testkit.StoreServer;
+import io.vertx.core.Vertx;
+import java.net.URI;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class DuplicateBrokerDetectorTest {
+    private static final ObjectNames NAMES = new ObjectNames("", "cluster");
+
+    private final Vertx vertx = Vertx.vertx();
+    private final MemoryStore memory = new MemoryStore();
+    private final ManualClock clock = new ManualClock(1_000_000);
+    private final ObjectStore store = new ObjectStore(
+            vertx,
+            new StoreSettings(
+                    new StoreAddress(
+                            URI.create("http://127.0.0.1:" + memory.port()), "us-east-1", StoreServer.BUCKET, true),
+                    () -> new Credentials("", Secret.NONE, Secret.NONE),
+                    Checksums.NONE,
+                    StoreSettings.PART_BYTES,
+                    1,
+                    1,
+                    TransferThrottle.FREE,
+                    Optional.empty()),
+            clock);
+    private final DuplicateBrokerDetector first = process(1, "first");
+
+    private DuplicateBrokerDetector process(int nodeId, String name) {
+        RemoteStorageHealth health = new RemoteStorageHealth(clock);
+        StoreAccess access = new StoreAccess(
+                store, () -> NAMES, health, new RemoteStorageProbe(store, () -> "check-" + name, health));
+        return new DuplicateBrokerDetector(vertx, access, () -> NAMES.processes(nodeId), name, clock);
+    }
+
+    @AfterEach
+    void close() {
+        store.close().await();
+        vertx.close().await();
+        memory.close();
+    }
+
+    @Test
+    void isAloneOnceItHasLookedAndWhileItGoesOnLooking() {
+        assertThat(first.alone()).isFalse();
+
+        first.look().await();
+        process(2, "another node").look().await();
+        first.look().await();
+
+        assertThat(first.alone()).isTrue();
+        clock.advanceMs(DuplicateBrokerDetector.SILENT_MS);
+        assertThat(first.alone()).as("the store has not answered for minutes").isFalse();
+    }
+
+    @Test
+    void neitherOfTwoIsAloneUntilOneHasGone() {
+        DuplicateBrokerDetector copy = process(1, "copy");
+        first.look().await();
+        copy.look().await();
+        first.look().await();
+        assertThat(first.alone()).isFalse();
+        assertThat(copy.alone()).isFalse();
+        assertThat(first.complaint()).as("it may have been killed").isEmpty();
+
+        clock.advanceMs(60_000);
+        copy.look().await();
+        first.look().await();
+        assertThat(first.complaint())
+                .hasValueSatisfying(said -> assertThat(said).contains("copy of the data"));
+
+        copy.stop().await();
+        first.look().await();
+        assertThat(first.alone()).isTrue();
+        assertThat(first.complaint()).isEmpty();
+    }
+
+    @Test
+    void whatAKilledProcessLeftCountsForSomeMinutes() {
+        process(1, "killed").look().await();
+
+        first.look().await();
+        assertThat(first.alone()).isFalse();
+        clock.advanceMs(DuplicateBrokerDetector.SILENT_MS);
+        first.look().await();
+
+        assertThat(first.alone()).isTrue();
+        assertThat(first.complaint()).isEmpty();
+        assertThat(memory.keys()).noneMatch(key -> key.endsWith("killed"));
+    }
+}

@@ -1,0 +1,28 @@
+package io.millrace.kafka.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.config.BrokerConfig;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+class ConnectionAdmissionTest {
+    private final AtomicReference<BrokerConfig> settings = new AtomicReference<>(BrokerConfig.defaults());
+    private final ConnectionAdmission connectionAdmission = new ConnectionAdmission(settings::get);
+
+    @Test
+    void goesByTheLimitsThatAreInForceWhenAClientComes() {
+        settings.set(BrokerConfig.defaults().with("max.connections.per.ip", "1"));
+        assertThat(connectionAdmission.enter("a")).isEmpty();
+        assertThat(connectionAdmission.enter("a"))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("per.ip=1"));
+        assertThat(connectionAdmission.enter("b")).isEmpty();
+
+        settings.set(BrokerConfig.defaults().with("max.connections", "3"));
+
+        assertThat(connectionAdmission.enter("a")).isEmpty();
+        assertThat(connectionAdmission.enter("c"))
+                .hasValueSatisfying(reason -> assertThat(reason).contains("max.connections=3"));
+        assertThat(connectionAdmission.count()).isEqualTo(3);
+    }
+}

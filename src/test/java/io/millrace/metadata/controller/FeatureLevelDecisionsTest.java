@@ -1,0 +1,113 @@
+package io.millrace.metadata.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ChangeKind;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.LevelRaised;
+import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
+import io.millrace.metadata.MetadataChange.RoleChanged;
+import io.millrace.metadata.MetadataChange.SecretShared;
+import io.millrace.common.OperationError.Reason;
+import io.millrace.common.Outcome;
+import io.millrace.common.Secret;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class FeatureLevelDecisionsTest {
+    private static final int OLDER = ChangeKind.FIRST.number();
+    private static final int THIS = ChangeKind.HIGHEST;
+    private static final MetadataChange ROLE = new RoleChanged("readers", Set.of("User:ann"));
+    private static final MetadataChange SECRET = new SecretShared(Secret.of("s"));
+
+    private final ClusterState three = registered(1, 2, 3);
+
+    @Test
+    void raisesTheLevelOnceAllAreHereAndFollowIt() {
+        assertThat(FeatureLevelDecisions.raise(three, Map.of(1, THIS, 2, THIS))).isEmpty();
+        assertThat(FeatureLevelDecisions.raise(three, Map.of(1, THIS, 2, THIS, 3, OLDER)))
+                .isEmpty();
+
+        List<MetadataChange> raised = FeatureLevelDecisions.raise(three, Map.of(1, THIS, 2, THIS, 3, THIS + 1));
+
+        assertThat(raised).containsExactly(new LevelRaised(THIS));
+        assertThat(FeatureLevelDecisions.raise(three.apply(raised), Map.of(1, THIS, 2, THIS, 3, THIS)))
+                .isEmpty();
+    }
+
+    @Test
+    void aMemberThatIsNotRegisteredYetHoldsTheLevelBackToo() {
+        assertThat(FeatureLevelDecisions.raise(registered(1, 2), Map.of(1, THIS, 2, THIS, 3, OLDER)))
+                .isEmpty();
+    }
+
+    @Test
+    void refusesWhatOlderNodesMayNotFollowAndNamesThem() {
+        Outcome<List<MetadataChange>> outcome =
+                FeatureLevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, OLDER, 3, OLDER));
+
+        assertUnsupported(
+                outcome, "Roles cannot be changed", "Brokers 2, 3 are running an older version", "Upgrade them");
+    }
+
+    @Test
+    void refusesWhatNodesThatAreAwayMayNotFollow() {
+        Outcome<List<MetadataChange>> outcome =
+                FeatureLevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, THIS));
+
+        assertUnsupported(outcome, "Roles cannot be changed", "Broker 3 is unreachable", "millrace broker remove");
+    }
+
+    @Test
+    void letsThroughWhatAllHaveAlwaysFollowed() {
+        List<MetadataChange> changes = List.of(new ProducerIdsClaimed(5));
+
+        assertThat(FeatureLevelDecisions.admit(three, changes, Map.of(1, THIS))).isEqualTo(Outcome.done(changes));
+    }
+
+    @Test
+    void letsThroughKindsThatTheStateHoldsAlready() {
+        ClusterState withRoles = three.apply(List.of(ROLE));
+
+        assertThat(FeatureLevelDecisions.admit(withRoles, List.of(SECRET), Map.of(1, THIS, 2, OLDER, 3, OLDER)))
+                .isEqualTo(Outcome.done(List.of(SECRET)));
+        assertThat(FeatureLevelDecisions.admit(three.apply(List.of(SECRET)), List.of(ROLE), Map.of(1, THIS, 2, OLDER)))
+                .isInstanceOf(Outcome.Refused.class);
+    }
+
+    @Test
+    void nodesThatGoAwayHoldNothingBackOnceTheLevelIsReached() {
+        ClusterState raised = three.apply(List.of(new LevelRaised(THIS)));
+
+        assertThat(FeatureLevelDecisions.admit(raised, List.of(ROLE), Map.of(1, THIS)))
+                .isEqualTo(Outcome.done(List.of(ROLE)));
+    }
+
+    @Test
+    void theFirstCommandThatNeedsTheLevelRaisesIt() {
+        assertThat(FeatureLevelDecisions.admit(three, List.of(ROLE), Map.of(1, THIS, 2, THIS, 3, THIS)))
+                .isEqualTo(Outcome.done(List.of(new LevelRaised(THIS), ROLE)));
+    }
+
+    private static ClusterState registered(int... nodeIds) {
+        List<MetadataChange> changes = new ArrayList<>();
+        for (int nodeId : nodeIds) {
+            changes.add(new BrokerRegistered(new BrokerRegistration(nodeId, List.of(), Optional.empty())));
+        }
+        return ClusterState.empty(1).apply(changes);
+    }
+
+    private static void assertUnsupported(Outcome<List<MetadataChange>> outcome, String... facts) {
+        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> {
+            assertThat(refused.refusal().reason()).isEqualTo(Reason.UNSUPPORTED_VERSION);
+            assertThat(refused.refusal().message()).contains(facts);
+        });
+    }
+}

@@ -1,0 +1,165 @@
+package io.millrace.metadata.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.BrokerRegistration.Endpoint;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.TopicConfigChanged;
+import io.millrace.metadata.MirrorImage;
+import io.millrace.metadata.MirrorLink;
+import io.millrace.metadata.NameFilter;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class MirrorDecisionsTest {
+    private static final TopicId ID = new TopicId(7, 7);
+
+    private final Random random = new Random(1);
+    private final MirrorDecisions decisions = new MirrorDecisions(BrokerConfig.defaults());
+    private final Controller controller = new Controller(BrokerConfig.defaults(), random);
+    private final ClusterState oneNode = ClusterState.empty(1)
+            .apply(List.of(new BrokerRegistered(new BrokerRegistration(1, List.of(), Optional.empty()))));
+    private final ClusterState linked =
+            oneNode.apply(decisions.link(oneNode, link(), random).changes());
+
+    private static MirrorLink link() {
+        return new MirrorLink("west", Map.of("bootstrap.servers", "west:9092"), NameFilter.ALL, NameFilter.ALL, 0);
+    }
+
+    private static SourceTopic orders(TopicId id, int partitions, Map<String, String> settings, String... changed) {
+        return new SourceTopic(id, "orders", partitions, 3, settings, Set.of(changed));
+    }
+
+    private ClusterState mirror(ClusterState state, SourceTopic topic) {
+        return state.apply(
+                decisions.mirror(state, "west", List.of(topic), false).changes());
+    }
+
+    private String refusal(ClusterState state, SourceTopic topic) {
+        Outcome<String> outcome =
+                decisions.mirror(state, "west", List.of(topic), false).reply().get(0);
+        return ((Outcome.Refused<String>) outcome).refusal().message();
+    }
+
+    private static TopicRegistration topic(ClusterState state) {
+        return state.image().topic("orders").orElseThrow();
+    }
+
+    @Test
+    void makesATopicWithTheIdOfItsSourceAndWhatIsInForceThere() {
+        ClusterState state = mirror(
+                linked, orders(ID, 2, Map.of("retention.ms", "1000", "cleanup.policy", "delete", "unheard.of", "x")));
+
+        assertThat(topic(state).id()).isEqualTo(ID);
+        assertThat(topic(state).partitions()).hasSize(2);
+        assertThat(topic(state).overrides()).isEqualTo(Map.of("retention.ms", "1000"));
+        assertThat(state.image().mirrors().sourceOf(ID)).isPresent();
+    }
+
+    @Test
+    void followsChangesAtTheSourceAndKeepsWhatWasSetHere() {
+        ClusterState state = mirror(linked, orders(ID, 1, Map.of("retention.ms", "1000")));
+        ClusterState set = state.apply(List.of(new TopicConfigChanged(ID, Map.of("retention.ms", "5000"))));
+
+        ClusterState unchanged = mirror(set, orders(ID, 3, Map.of("retention.ms", "1000")));
+        ClusterState changed = mirror(unchanged, orders(ID, 3, Map.of("retention.ms", "2000"), "retention.ms"));
+
+        assertThat(topic(unchanged).partitions()).hasSize(3);
+        assertThat(topic(unchanged).overrides()).isEqualTo(Map.of("retention.ms", "5000"));
+        assertThat(topic(changed).overrides()).isEqualTo(Map.of("retention.ms", "2000"));
+    }
+
+    @Test
+    void leadsNoLinkToThisClusterItself() {
+        ClusterState state = ClusterState.empty(1)
+                .apply(List.of(new BrokerRegistered(new BrokerRegistration(
+                        1, List.of(new Endpoint("PLAINTEXT", "west", 9092)), Optional.empty()))));
+
+        Outcome<MirrorLink> outcome = decisions.link(state, link(), random).reply();
+
+        assertThat(((Outcome.Refused<MirrorLink>) outcome).refusal().message())
+                .contains("west:9092 is a broker of this cluster");
+    }
+
+    @Test
+    void neverMixesTwoTopicsOfOneName() {
+        ClusterState own = linked.apply(controller
+                .createTopics(linked, List.of(CreateTopic.withDefaults("orders")), false)
+                .changes());
+        ClusterState mirrored = mirror(linked, orders(ID, 1, Map.of()));
+
+        assertThat(refusal(own, orders(ID, 1, Map.of()))).contains("not the same topic");
+        assertThat(refusal(mirrored, orders(new TopicId(8, 8), 1, Map.of()))).contains("deleted and recreated");
+    }
+
+    @Test
+    void doesNotBringBackWhatWasDeletedHere() {
+        ClusterState mirrored = mirror(linked, orders(ID, 1, Map.of()));
+        ClusterState deleted = mirrored.apply(controller
+                .deleteTopics(mirrored, List.of(new TopicSelector.ByName("orders")))
+                .changes());
+
+        ClusterState again = mirror(deleted, orders(ID, 1, Map.of()));
+
+        assertThat(again.image().topic("orders")).isEmpty();
+        assertThat(MirrorDecisions.staysAway(deleted.image(), "west", orders(ID, 1, Map.of())))
+                .hasValueSatisfying(why -> assertThat(why).contains("deleted in this cluster"));
+    }
+
+    @Test
+    void raisesTermsToThoseOfTheSourceAndNeverLowersThem() {
+        ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
+
+        ClusterState raised = state.apply(MirrorDecisions.raiseTerms(state, List.of(new SourceLeaderEpoch(ID, 0, 5)))
+                .changes());
+        Decision<Integer> older = MirrorDecisions.raiseTerms(raised, List.of(new SourceLeaderEpoch(ID, 0, 4)));
+
+        assertThat(topic(raised).partitions().get(0).leaderEpoch()).isEqualTo(5);
+        assertThat(older.reply()).isZero();
+    }
+
+    @Test
+    void makesAMirrorOurOwnInATermFarAboveThoseOfItsSource() {
+        ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
+
+        Decision<List<String>> promoted = MirrorDecisions.promote(state, "west", topic -> true);
+        ClusterState after = state.apply(promoted.changes());
+
+        assertThat(promoted.reply()).containsExactly("orders");
+        assertThat(topic(after).partitions().get(0).leaderEpoch()).isEqualTo(MirrorDecisions.TERMS_APART);
+        assertThat(after.image().mirrors().sourceOf(ID)).isEmpty();
+        assertThat(mirror(after, orders(ID, 1, Map.of())).image().mirrors().sourceOf(ID))
+                .isEmpty();
+    }
+
+    @Test
+    void endsALinkOnlyWhenNothingFollowsItsSource() {
+        ClusterState state = mirror(linked, orders(ID, 1, Map.of()));
+        ClusterState promoted = state.apply(
+                MirrorDecisions.promote(state, "west", topic -> true).changes());
+
+        assertThat(decisions.unlink(state, "west").reply()).isInstanceOf(Outcome.Refused.class);
+        assertThat(promoted.apply(decisions.unlink(promoted, "west").changes())
+                        .image()
+                        .mirrors())
+                .isEqualTo(MirrorImage.NONE);
+    }
+
+    @Test
+    void goesOnWithProducerIdsFarFromThoseOfOthers() {
+        long first = controller.claimProducerIds(linked).reply();
+
+        assertThat(first).isGreaterThanOrEqualTo(MirrorLink.OWN_PRODUCER_IDS);
+        assertThat(first).isEqualTo(linked.image().mirrors().firstProducerId());
+    }
+}

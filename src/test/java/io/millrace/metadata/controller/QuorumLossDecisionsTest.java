@@ -1,0 +1,40 @@
+package io.millrace.metadata.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.controller.QuorumLossDecisions.Losses;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class QuorumLossDecisionsTest {
+    private final ClusterModel cluster = ClusterModel.of(3, new Random(5));
+
+    @Test
+    void whatIsInSyncOnTheNodesThatAreLeftIsWholeAndTheRestIsNamed() {
+        cluster.create("late", List.of(1, 2, 3));
+        cluster.kill(3);
+        cluster.settle();
+        cluster.create("whole", List.of(2, 3));
+        cluster.create("gone", List.of(1, 2));
+
+        Decision<Losses> decision = QuorumLossDecisions.goOnWithout(cluster.state, Set.of(1, 2));
+
+        ClusterState after = cluster.state.apply(decision.changes());
+        assertThat(decision.reply()).isEqualTo(new Losses(List.of("late-0"), List.of("gone-0")));
+        assertThat(after.image().brokers().keySet()).containsExactly(3);
+        assertThat(partition(after, "late").isr()).containsExactly(3);
+        assertThat(partition(after, "late").replicas())
+                .as("lost nodes may come back")
+                .containsExactly(1, 2, 3);
+        assertThat(partition(after, "whole").isr()).containsExactly(3);
+        assertThat(partition(after, "gone").replicas()).containsExactly(3);
+    }
+
+    private static PartitionRegistration partition(ClusterState state, String topic) {
+        return state.image().topic(topic).orElseThrow().partitions().get(0);
+    }
+}

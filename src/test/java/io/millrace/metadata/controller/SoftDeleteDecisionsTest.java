@@ -1,0 +1,127 @@
+package io.millrace.metadata.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.DeletedTopicCleared;
+import io.millrace.metadata.MetadataChange.TierChanged;
+import io.millrace.metadata.MetadataChange.TopicCreated;
+import io.millrace.metadata.PartitionRegistration;
+import io.millrace.metadata.RemoteLogRange;
+import io.millrace.metadata.TieredPartitionId;
+import io.millrace.metadata.TopicRegistration;
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.config.BrokerConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SoftDeleteDecisionsTest {
+    private static final TopicId ID = new TopicId(1, 1);
+    private static final RemoteLogRange MARK = new RemoteLogRange(5, 10, 1, 0, 10, 5, 100, 1);
+    private static final long DAY_MS = 86_400_000;
+
+    private static final ClusterState STATE = ClusterState.empty(1)
+            .apply(List.of(
+                    new BrokerRegistered(new BrokerRegistration(1, List.of(), Optional.empty())),
+                    new TopicCreated(new TopicRegistration(
+                            ID,
+                            "t",
+                            Map.of("retention.ms", "-1"),
+                            List.of(new PartitionRegistration(0, 1, 5, 0, List.of(1), List.of(1))))),
+                    new TierChanged(ID, 0, Optional.of(MARK))));
+
+    private static final RestoreTopic BY_NAME = new RestoreTopic("t", Optional.empty(), Optional.empty());
+
+    private static ClusterState deleted() {
+        List<MetadataChange> changes = new Controller(BrokerConfig.defaults(), new Random(1))
+                .deleteTopics(STATE, List.of(new TopicSelector.ByName("t")))
+                .changes();
+        return STATE.apply(changes);
+    }
+
+    @Test
+    void aDeletedTopicComesBackWithItsIdAndSettingsInANewTerm() {
+        ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
+
+        Decision<Outcome<TopicRegistration>> restored = SoftDeleteDecisions.restore(cleared, BY_NAME);
+
+        ClusterState after = cleared.apply(restored.changes());
+        TopicRegistration topic = after.image().topic("t").orElseThrow();
+        assertThat(topic.id()).isEqualTo(ID);
+        assertThat(topic.overrides()).containsEntry("retention.ms", "-1");
+        assertThat(topic.partitions().get(0).leaderEpoch()).isEqualTo(6);
+        assertThat(after.image().tier(ID, 0)).contains(MARK);
+        assertThat(after.shelved()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__transaction_state", "__consumer_offsets", "__millrace_audit", "_schemas"})
+    void noTopicComesBackAsOneThatNodesKeepForThemselves(String name) {
+        ClusterState cleared = deleted().apply(List.of(new DeletedTopicCleared(ID, 1)));
+
+        Decision<Outcome<TopicRegistration>> refused =
+                SoftDeleteDecisions.restore(cleared, new RestoreTopic("t", Optional.empty(), Optional.of(name)));
+
+        assertThat(refused.changes()).isEmpty();
+        assertThat(refused.reply().toString()).contains("reserved for an internal topic");
+    }
+
+    /** The accident is noticed when the topic was made again, and perhaps deleted again. */
+    @Test
+    void anOlderTopicOfTheNameComesBackByItsIdAndUnderAnotherName() {
+        TopicId again = new TopicId(2, 2);
+        ClusterState both = deleted()
+                .apply(List.of(
+                        new DeletedTopicCleared(ID, 1),
+                        new TopicCreated(new TopicRegistration(
+                                again,
+                                "t",
+                                Map.of(),
+                                List.of(new PartitionRegistration(0, 1, 1, 0, List.of(1), List.of(1)))))));
+
+        RestoreTopic wanted = new RestoreTopic("t", Optional.of(ID), Optional.of("t-before"));
+        ClusterState after =
+                both.apply(SoftDeleteDecisions.restore(both, wanted).changes());
+
+        assertThat(SoftDeleteDecisions.restore(both, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
+        assertThat(SoftDeleteDecisions.restore(both, new RestoreTopic("t", Optional.of(again), Optional.empty()))
+                        .reply())
+                .isInstanceOf(Outcome.Refused.class);
+        assertThat(after.image().topic("t-before").orElseThrow().id()).isEqualTo(ID);
+        assertThat(after.image().topic("t").orElseThrow().id()).isEqualTo(again);
+    }
+
+    @Test
+    void waitsUntilItsFilesAreGone() {
+        assertThat(SoftDeleteDecisions.restore(deleted(), BY_NAME).reply())
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.refusal().message())
+                                .contains("not yet been deleted on brokers [1]"));
+    }
+
+    @Test
+    void objectsGoOnlyWhenTheTopicCannotComeBackAnyMore() {
+        Decision<List<TieredPartitionId>> noted = SoftDeleteDecisions.sweep(deleted(), 1_000, DAY_MS);
+        ClusterState timed = deleted().apply(noted.changes());
+        Decision<List<TieredPartitionId>> early = SoftDeleteDecisions.sweep(timed, DAY_MS, DAY_MS);
+        Decision<List<TieredPartitionId>> due = SoftDeleteDecisions.sweep(timed, 1_000 + DAY_MS, DAY_MS);
+        ClusterState over = timed.apply(due.changes());
+
+        assertThat(noted.reply()).isEmpty();
+        assertThat(early).isEqualTo(new Decision<>(List.of(), List.of()));
+        assertThat(due.reply()).isEmpty();
+        assertThat(SoftDeleteDecisions.restore(over, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
+        assertThat(SoftDeleteDecisions.sweep(over, 1_000 + DAY_MS, DAY_MS).reply())
+                .containsExactly(new TieredPartitionId(ID, 0));
+    }
+}

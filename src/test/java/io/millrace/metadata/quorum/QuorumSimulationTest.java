@@ -1,0 +1,77 @@
+package io.millrace.metadata.quorum;
+
+import io.millrace.metadata.quorum.SimulatedQuorum.Faults;
+import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Test;
+
+/** Many lives of a {@link SimulatedQuorum}; {@code -Dseed=N} runs one, {@code -Dseeds=N} as many, from a random one on. */
+class QuorumSimulationTest {
+    private static final Faults MILD = new Faults(0.02, 0.02, 0, false, false);
+    private static final Faults WILD = new Faults(0.1, 0.1, 0.001, true, false);
+    private static final Faults SLOW = new Faults(0.1, 0.4, 0.001, true, false);
+    private static final Faults ELASTIC = new Faults(0.1, 0.1, 0.001, true, true);
+
+    @Test
+    void threeNodesElectWhileAnyOfThemCrashes() {
+        run(seed -> live(seed, 3, MILD, false));
+    }
+
+    @Test
+    void threeNodesLoseDisksToo() {
+        run(seed -> live(seed, 3, WILD, false));
+    }
+
+    @Test
+    void twoNodesGoOnWhenOneLostItsDisk() {
+        run(seed -> live(seed, 2, WILD, false));
+    }
+
+    @Test
+    void fiveNodesBearSlowMessages() {
+        run(seed -> live(seed, 5, SLOW, false));
+    }
+
+    @Test
+    void sevenNodesElect() {
+        run(seed -> live(seed, 7, WILD, false));
+    }
+
+    @Test
+    void nodesComeAndGo() {
+        run(seed -> live(seed, 3, ELASTIC, false));
+    }
+
+    @Test
+    void aClusterLeavesItsRegisterUnderFaults() {
+        run(seed -> live(seed, 3, WILD, true));
+    }
+
+    @Test
+    void aLargerClusterLeavesItsRegisterWhileNodesComeAndGo() {
+        run(seed -> live(seed, 5, ELASTIC, true));
+    }
+
+    @Test
+    void anUpgradeNodeByNodeNeverStandsStill() {
+        run(seed -> new QuorumJudgement(new SimulatedQuorum(seed, 3, MILD, true)).judgeUpgrade());
+    }
+
+    private static void run(LongConsumer life) {
+        Long one = Long.getLong("seed");
+        long first = one != null ? one : Long.getLong("seeds") != null ? System.nanoTime() : 1;
+        long count = one != null ? 1 : Long.getLong("seeds", 30);
+        for (long seed = first; seed < first + count; seed++) {
+            try {
+                life.accept(seed);
+            } catch (AssertionError | RuntimeException failed) {
+                throw new AssertionError("-Dseed=" + seed, failed);
+            }
+        }
+    }
+
+    private static void live(long seed, int nodes, Faults faults, boolean hasRegister) {
+        SimulatedQuorum cluster = new SimulatedQuorum(seed, nodes, faults, hasRegister);
+        new QuorumFaults(cluster).storm(hasRegister ? 50_000 : 25_000);
+        new QuorumJudgement(cluster).judge();
+    }
+}

@@ -1,0 +1,67 @@
+package io.millrace.metadata.quorum;
+
+import java.io.IOException;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** A journal that survives crashes, and whose writes now and then break off, done or not. Confined to one simulation. */
+final class SimulatedJournal implements MetadataLog {
+    private final Random random;
+    private final Consumer<Entry> onEntry;
+    private double breakOff;
+    private MetadataLogState tail = MetadataLogState.BLANK;
+    private long promisedTerm;
+
+    /** @param onEntry told of every commit that is to be written */
+    SimulatedJournal(Random random, double breakOff, Consumer<Entry> onEntry) {
+        this.random = random;
+        this.breakOff = breakOff;
+        this.onEntry = onEntry;
+    }
+
+    /** From now on every write works. */
+    void repair() {
+        breakOff = 0;
+    }
+
+    boolean isOfElections() {
+        return tail.state().journalsElect();
+    }
+
+    @Override
+    public MetadataLogState tail() {
+        return tail;
+    }
+
+    @Override
+    public long promisedTerm() {
+        return promisedTerm;
+    }
+
+    @Override
+    public void promise(long term) throws IOException {
+        write(() -> promisedTerm = term, 20 * breakOff); // so that words are given that nobody hears of
+    }
+
+    @Override
+    public void append(Entry entry) throws IOException {
+        onEntry.accept(entry);
+        MetadataLogState next = tail.with(entry);
+        write(() -> tail = next, breakOff);
+    }
+
+    @Override
+    public void install(MetadataLogState history) throws IOException {
+        write(() -> tail = history, breakOff);
+    }
+
+    private void write(Runnable change, double breaking) throws IOException {
+        boolean breaks = random.nextDouble() < breaking;
+        if (!breaks || random.nextBoolean()) {
+            change.run();
+        }
+        if (breaks) {
+            throw new IOException("power cut");
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.millrace.metadata.quorum;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterImage;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.CommitOutcome.Committed;
+import io.millrace.metadata.MetadataChange;
+import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.MetadataChange.BrokerUnregistered;
+import io.millrace.metadata.MetadataChange.JournalsElect;
+import io.millrace.metadata.quorum.Message.Append;
+import io.millrace.metadata.quorum.Message.History;
+import io.millrace.metadata.quorum.Message.Propose;
+import io.millrace.metadata.quorum.Proposal.Decided;
+import io.millrace.cluster.register.HeadPort;
+import io.millrace.cluster.register.HeadRegisterResult;
+import io.millrace.cluster.register.RegisterOrdering;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** One process of a simulated node, from its start to its crash, with a clock of its own speed. Confined to one test. */
+final class SimulatedLife implements QuorumNode.Outside, HeadPort {
+    private static final int PATIENCE_MS = 4_000;
+    private static final int GRACE_MS = 300;
+    private static final long SETTLED_MS = 3_000;
+
+    final int id;
+    /** Whether it knows that journals elect. */
+    final boolean isModern;
+
+    final QuorumNode node;
+    /** Members as it sees them, the oldest one first. */
+    List<Integer> members;
+
+    private final SimulatedQuorum world;
+    private final double speed;
+    private final long offsetMs;
+    private final Set<Integer> older = new HashSet<>();
+    private Optional<RegisterOrdering> register = Optional.empty();
+    private Optional<ClusterState> latest = Optional.empty();
+
+    /** The token of the proposal whose answer is waited for; empty where none is. */
+    private String awaited = "";
+
+    private long giveUpMs;
+
+    interface Turn {
+        void run() throws IOException;
+    }
+
+    SimulatedLife(SimulatedQuorum world, int id, boolean isModern) {
+        this.world = world;
+        this.id = id;
+        this.isModern = isModern;
+        this.members = List.of(id);
+        this.speed = 0.7 + 0.7 * world.time.random.nextDouble();
+        this.offsetMs = world.time.random.nextInt(1_000_000);
+        SimulatedJournal journal = world.journal(id);
+        Optional<LegacyCpOrdering.Maker> earlier =
+                world.hasRegister && !journal.isOfElections() ? Optional.of(this::registerWay) : Optional.empty();
+        this.node = new QuorumNode(id, world::missingFounders, journal, this, world.time.random, earlier);
+        world.time.after(world.time.random.nextInt(100), this::tick);
+    }
+
+    private RegisterOrdering registerWay(QuorumLog keeper, Peers peers) {
+        RegisterOrdering way = new RegisterOrdering(
+                id,
+                world::missingFounders,
+                keeper,
+                peers,
+                this,
+                world.time.random,
+                () -> isModern && older.isEmpty(),
+                SETTLED_MS,
+                () -> "");
+        register = Optional.of(way);
+        return way;
+    }
+
+    private long nowMs() {
+        return (long) (world.time.nowMs() * speed) + offsetMs;
+    }
+
+    /** Does something, unless this process is dead; later, if it is frozen. */
+    void act(Turn turn) {
+        if (!world.isAlive(this)) {
+            return;
+        }
+        long thawMs = world.thawOf(id);
+        if (thawMs > world.time.nowMs()) {
+            world.time.after(thawMs - world.time.nowMs() + 1, () -> act(turn));
+            return;
+        }
+        try {
+            turn.run();
+        } catch (IOException powerCut) {
+            if (world.time.random.nextBoolean()) {
+                world.crash(id);
+            } else {
+                node.resign("its disk fails");
+            }
+        }
+    }
+
+    private void tick() {
+        if (world.isAlive(this)) {
+            act(() -> {
+                if (!awaited.isEmpty() && nowMs() > giveUpMs && world.proposes(id)) {
+                    propose(latest.orElseThrow()); // The node stood still, and who waits for it has gone on.
+                }
+                node.tick(nowMs());
+                if (awaited.isEmpty()
+                        && latest.isPresent()
+                        && world.proposes(id)
+                        && world.time.random.nextInt(3) == 0) {
+                    propose(latest.get());
+                }
+            });
+            world.time.after(80 + world.time.random.nextInt(40), this::tick);
+        }
+    }
+
+    void see(List<Integer> inOrder, Set<Integer> thoseOfOlderVersions) {
+        act(() -> {
+            members = inOrder;
+            older.clear();
+            older.addAll(thoseOfOlderVersions);
+            node.onMembers(inOrder);
+        });
+    }
+
+    private void propose(ClusterState state) throws IOException {
+        List<MetadataChange> changes = new ArrayList<>();
+        String token = world.nextToken();
+        changes.add(new BrokerConfigChanged(ClusterImage.CLUSTER_DEFAULT, Map.of(SimulatedHistory.TOKEN, token)));
+        Set<Integer> brokers = state.image().brokers().keySet();
+        if (!brokers.contains(id) && !world.isGone(id)) {
+            changes.add(new BrokerRegistered(new BrokerRegistration(id, List.of(), Optional.empty())));
+        } else if (brokers.size() > 3) {
+            world.removalFrom(brokers).ifPresent(gone -> changes.add(new BrokerUnregistered(gone)));
+        }
+        awaited = token;
+        giveUpMs = nowMs() + PATIENCE_MS + GRACE_MS;
+        node.propose(new Proposal(changes, state.image().version(), nowMs() + PATIENCE_MS, result -> {
+            awaited = awaited.equals(token) ? "" : awaited;
+            if (result instanceof Decided decided) {
+                world.history.answer(token, decided.outcome() instanceof Committed);
+            }
+        }));
+    }
+
+    @Override
+    public void send(int to, Message message) {
+        if (message instanceof Append append) {
+            world.history.propose(append.entry());
+        } else if (message instanceof Propose propose) {
+            world.history.propose(propose.entry());
+        }
+        world.send(this, to, message);
+    }
+
+    /** A version without elections cannot read what is of them. */
+    boolean understands(Message message) {
+        boolean unreadable = message.isOfElections()
+                || (message instanceof History history
+                        && history.journal().state().journalsElect())
+                || (message instanceof Append append && append.entry().changes().contains(new JournalsElect()));
+        return isModern || !unreadable;
+    }
+
+    void receive(int from, Message message) {
+        act(() -> node.onMessage(from, message));
+    }
+
+    @Override
+    public void read() {
+        world.register.read(this::onHead);
+    }
+
+    @Override
+    public void swap(Optional<EntryId> expected, Entry update) {
+        world.history.propose(update);
+        world.register.swap(expected, update, this::onHead);
+    }
+
+    private void onHead(HeadRegisterResult answer) {
+        act(() -> {
+            register.orElseThrow().onHead(answer);
+            node.proceed();
+        });
+    }
+
+    @Override
+    public void effective(ClusterState state) {
+        latest = Optional.of(state);
+        world.history.effective(id, node.effective());
+    }
+
+    @Override
+    public String toString() {
+        return "%n%d: %s%s, journal %s promised %d, sees %s; %s"
+                .formatted(
+                        id,
+                        node.isLeading() ? "leads, " : "",
+                        node.effective(),
+                        world.journal(id).tail().last(),
+                        world.journal(id).promisedTerm(),
+                        members,
+                        node.obstacle());
+    }
+}

@@ -1,0 +1,104 @@
+package io.millrace.monitoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.common.Outcome;
+import io.millrace.common.TopicId;
+import io.millrace.common.TopicPartition;
+import io.millrace.coordinator.group.command.RebalanceHistory;
+import io.millrace.coordinator.group.command.ViewGroups.GroupView;
+import io.millrace.coordinator.group.command.ViewGroups.PositionView;
+import io.millrace.coordinator.group.event.CommittedOffset;
+import io.millrace.coordinator.group.monitor.GroupAlert;
+import io.millrace.coordinator.group.monitor.GroupAlert.Kind;
+import io.millrace.coordinator.group.monitor.GroupLag;
+import io.millrace.coordinator.group.monitor.GroupSummary;
+import io.millrace.coordinator.group.monitor.LagSeries;
+import io.millrace.coordinator.group.monitor.LogView;
+import io.millrace.common.metrics.Exposition;
+import io.millrace.common.metrics.Exposition.Family;
+import io.millrace.common.metrics.Exposition.Sample;
+import io.millrace.coordinator.group.service.GroupDiagnostics;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+class GroupMetricsTest {
+    @Test
+    void countsAlertsByKindAndHasThoseThatDoNotStand() {
+        GroupMetrics figures = new GroupMetrics(
+                new Insight(Map.of(), List.of(alert(Kind.LAG, "a"), alert(Kind.LAG, "b"), alert(Kind.DATA_LOSS, "a"))),
+                () -> UnavailablePartitions.NONE,
+                10,
+                10);
+        Exposition out = new Exposition();
+
+        figures.addTo(out);
+
+        Family alerts = out.families().stream()
+                .filter(family -> family.name().equals("millrace_group_alerts"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(alerts.samples())
+                .containsExactly(
+                        new Sample(2, List.of("kind", "lag")),
+                        new Sample(0, List.of("kind", "no-owner")),
+                        new Sample(1, List.of("kind", "data-loss")),
+                        new Sample(0, List.of("kind", "standstill")),
+                        new Sample(0, List.of("kind", "rebalances")),
+                        new Sample(0, List.of("kind", "poison")),
+                        new Sample(0, List.of("kind", "dead-letters")),
+                        new Sample(0, List.of("kind", "dead-letter-flood")));
+    }
+
+    @Test
+    void exportsNoLagForAPartitionWhoseLeaderDidNotRespond() {
+        PositionView known = committed(new TopicPartition("orders", 0));
+        PositionView unknown = committed(new TopicPartition("payments", 0));
+        GroupView view = new GroupView("app", "Empty", "Classic", "", List.of(), List.of(known, unknown), 0, List.of());
+        GroupLag lag = GroupLag.of(view, Map.of(known, new LogView(0, 5, 5, Optional.empty())), 0);
+        Exposition out = new Exposition();
+
+        new GroupMetrics(
+                        new Insight(Map.of("app", GroupSummary.of(lag)), List.of()),
+                        () -> UnavailablePartitions.NONE,
+                        10,
+                        10)
+                .addTo(out);
+
+        assertThat(out.families().stream()
+                        .filter(family -> family.name().startsWith("kafka_consumergroup_lag"))
+                        .flatMap(family -> family.samples().stream()))
+                .hasSize(3)
+                .allMatch(sample -> sample.labels().contains("orders"));
+    }
+
+    private static PositionView committed(TopicPartition partition) {
+        var offset = new CommittedOffset(TopicId.ZERO, 5, -1, "", 0, Optional.empty());
+        return new PositionView(TopicId.ZERO, partition, Optional.of(offset), Optional.empty());
+    }
+
+    private static GroupAlert alert(Kind kind, String groupId) {
+        return new GroupAlert(kind, groupId, "it is so", 0);
+    }
+
+    private record Insight(Map<String, GroupSummary> latest, List<GroupAlert> alerts) implements GroupDiagnostics {
+        @Override
+        public Future<Outcome<GroupLag>> lag(String groupId) {
+            throw new UnsupportedOperationException("not asked here");
+        }
+
+        @Override
+        public Future<LagSeries> course(String groupId, int mostPartitions, Predicate<String> topics) {
+            throw new UnsupportedOperationException("not asked here");
+        }
+
+        @Override
+        public Future<Outcome<RebalanceHistory.Reply>> history(String groupId) {
+            throw new UnsupportedOperationException("not asked here");
+        }
+    }
+}

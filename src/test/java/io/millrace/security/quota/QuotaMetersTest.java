@@ -1,0 +1,97 @@
+package io.millrace.security.quota;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.security.quota.ClientQuotas.Limit;
+import io.millrace.security.quota.ClientQuotas.Share;
+import io.millrace.testkit.ManualClock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
+
+class QuotaMetersTest {
+    private static final long WINDOW_MS = 10_000;
+
+    private final ManualClock clock = new ManualClock(1_000_000);
+    private final ClientQuotas quotas = ClientQuotas.NONE.with(
+            QuotaEntity.of(QuotaEntityType.USER, Optional.of("ann")), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+    private final QuotaMeters meters = new QuotaMeters(() -> quotas, WINDOW_MS, clock);
+
+    private Limit limit() {
+        return quotas.of(QuotaKind.PRODUCED_BYTES, "ann", "app").orElseThrow();
+    }
+
+    @Test
+    void aWindowIsFreeAndWhatIsBeyondItIsWaitedFor() {
+        assertThat(meters.use(limit(), 10_000)).isZero();
+        assertThat(meters.use(limit(), 500)).isEqualTo(500);
+        assertThat(meters.throttled())
+                .containsExactly(new QuotaMeters.Throttled(new Share(QuotaKind.PRODUCED_BYTES, "ann", ""), 1_000, 500));
+
+        clock.advanceMs(500);
+
+        assertThat(meters.throttled()).isEmpty();
+        assertThat(meters.use(limit(), 1)).isEqualTo(1);
+    }
+
+    @Test
+    void whatIsRefusedIsNotCounted() {
+        assertThat(meters.refusedMs(limit(), 12_000)).isEmpty();
+        assertThat(meters.refusedMs(limit(), 12_000)).contains(2_000L);
+        assertThat(meters.refusedMs(limit(), 12_000)).contains(2_000L);
+
+        clock.advanceMs(2_000);
+
+        assertThat(meters.refusedMs(limit(), 1)).isEmpty();
+    }
+
+    /** A client that waits as long as it is told gets its quota over time, and never more than a window ahead of it. */
+    @RepeatedTest(20)
+    void aClientThatWaitsAsToldGetsItsQuota(RepetitionInfo repetition) {
+        Random random = new Random(repetition.getCurrentRepetition());
+        long used = 0;
+        long beganMs = clock.monotonicMs();
+        for (int request = 0; request < 2_000; request++) {
+            int amount = 1 + random.nextInt(5_000);
+            used += amount;
+
+            clock.advanceMs(meters.use(limit(), amount));
+
+            assertThat(used).isLessThanOrEqualTo(WINDOW_MS + clock.monotonicMs() - beganMs);
+        }
+        assertThat(used).isGreaterThan((clock.monotonicMs() - beganMs) * 99 / 100);
+    }
+
+    @Test
+    void longClientIdsStayWithinTheLimitAndDoNotFreeAThrottledClient() {
+        ClientQuotas each = ClientQuotas.NONE.with(
+                QuotaEntity.of(QuotaEntityType.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+        QuotaMeters limited = new QuotaMeters(() -> each, WINDOW_MS, 1 << 20, clock);
+        Limit greedy = each.of(QuotaKind.PRODUCED_BYTES, "ann", "greedy").orElseThrow();
+        limited.use(greedy, 20_000);
+
+        for (int client = 0; client < 1_000; client++) {
+            limited.use(
+                    each.of(QuotaKind.PRODUCED_BYTES, "ann", client + "x".repeat(32_000))
+                            .orElseThrow(),
+                    20_000);
+        }
+
+        assertThat(limited.meterCount()).isLessThan(20);
+        assertThat(limited.waitMs(greedy)).isEqualTo(10_000);
+    }
+
+    @Test
+    void manyClientsThatComeAndGoCostNothing() {
+        ClientQuotas each = ClientQuotas.NONE.with(
+                QuotaEntity.of(QuotaEntityType.CLIENT_ID, Optional.empty()), Map.of(QuotaKind.PRODUCED_BYTES, 1_000.0));
+        for (int client = 0; client < 100_000; client++) {
+            meters.use(each.of(QuotaKind.PRODUCED_BYTES, "ann", "app-" + client).orElseThrow(), 1);
+            clock.advanceMs(1);
+        }
+        assertThat(meters.meterCount()).isLessThan(3_000);
+    }
+}

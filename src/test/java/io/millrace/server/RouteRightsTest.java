@@ -1,0 +1,76 @@
+package io.millrace.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.millrace.common.SystemClock;
+import io.millrace.common.config.BrokerConfig;
+import io.millrace.http.ApiReply;
+import io.millrace.http.Endpoint;
+import io.millrace.http.RequiredPermissions;
+import io.millrace.http.RouteTable;
+import io.millrace.security.access.Operation;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every route of a node and the rights that it declares, as a list that somebody has looked at. */
+class RouteRightsTest {
+    /** Each route of the registry is there once more, with the same needs. */
+    private static final String IN_CONTEXT = "/contexts/{context}/";
+
+    @Test
+    void areKnownOfEveryRoute(@TempDir Path dir) throws Exception {
+        BrokerConfig config = BrokerConfig.defaults()
+                .with("listeners", "PLAINTEXT://127.0.0.1:0")
+                .with("http.port", "0")
+                .with("log.dirs", dir.toString());
+        MillraceBroker node = MillraceBroker.start(config, SystemClock.INSTANCE);
+        RouteTable table = node.routes();
+        node.close();
+
+        String lines = Stream.concat(
+                        table.routes().stream(), table.streams().stream().filter(stream -> !stream.isPage()))
+                .filter(endpoint -> !endpoint.path().startsWith(IN_CONTEXT))
+                .map(RouteRightsTest::line)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining("\n", "", "\n"));
+
+        assertThat(lines).isEqualTo(known());
+    }
+
+    @Test
+    void refusesARouteWhoseNeedIsAboutWhatItsPathDoesNotName() {
+        RouteTable.Builder routes = RouteTable.builder();
+
+        assertThatThrownBy(() -> routes.get(
+                        "/admin/things/{thing}",
+                        RequiredPermissions.onTopic(Operation.READ),
+                        request -> Future.succeededFuture(ApiReply.noContent())))
+                .hasMessageContaining("GET /admin/things/{thing}")
+                .hasRootCauseMessage("the route has no path parameter {topic}, only [thing]");
+    }
+
+    private static String line(Endpoint endpoint) {
+        String needed = endpoint.rights().stream()
+                .map(routePermission -> routePermission.operation() + " " + routePermission.kind()
+                        + (routePermission.masked() ? " (or masked)" : ""))
+                .collect(Collectors.joining(", "));
+        return endpoint.path() + " " + endpoint.method() + ": "
+                + (needed.isEmpty() ? "nothing that its path tells" : needed);
+    }
+
+    private static String known() throws IOException {
+        try (InputStream in = RouteRightsTest.class.getResourceAsStream("/http/rights.txt")) {
+            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

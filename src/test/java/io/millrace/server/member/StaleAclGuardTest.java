@@ -1,0 +1,155 @@
+package io.millrace.server.member;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.millrace.metadata.BrokerRegistration;
+import io.millrace.metadata.ClusterState;
+import io.millrace.metadata.MetadataChange.BrokerRegistered;
+import io.millrace.metadata.runtime.MetadataCommands;
+import io.millrace.common.OperationError;
+import io.millrace.common.Outcome;
+import io.millrace.testkit.FakeCluster;
+import io.millrace.testkit.ManualClock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class StaleAclGuardTest {
+    private final Vertx vertx = Vertx.vertx();
+    private final ManualClock clock = new ManualClock(0);
+    private final ProcessPauseDetector processPauseDetector = new ProcessPauseDetector(clock);
+    private final FakeCluster members = new FakeCluster();
+    private ClusterState state = ClusterState.empty(-1);
+    private final MajorityMonitor majority = new MajorityMonitor(members, () -> state.image(), processPauseDetector);
+    private boolean commits = true;
+
+    private final MetadataCommands metadata = new MetadataCommands() {
+        @Override
+        public <R> Future<Outcome<R>> submit(Command<R> command) {
+            return Future.succeededFuture(
+                    commits
+                            ? Outcome.done(command.decide(state).reply())
+                            : Outcome.refused(OperationError.Reason.SEPARATED, "no majority"));
+        }
+    };
+
+    @AfterEach
+    void stop() {
+        vertx.close().await();
+    }
+
+    @Test
+    void aNodeThatWasCutOffDoubtsUntilItHasCommitted() {
+        StaleAclGuard rights = among(3, true);
+        members.leave(2);
+        members.leave(3);
+        assertThat(rights.get()).as("before the first look").isPresent();
+        rights.look().await();
+        assertThat(rights.get()).as("cut off").isPresent();
+
+        commits = false;
+        members.join(2, new UUID(2, 2));
+        rights.look().await();
+        assertThat(rights.get()).as("a member again").isPresent();
+
+        commits = true;
+        rights.look().await();
+        assertThat(rights.get()).isEmpty();
+    }
+
+    @Test
+    void nobodyChangesAnythingWithTooFewNodesThatRun() {
+        StaleAclGuard rights = among(3, true);
+        members.leave(2);
+        members.stop(3);
+
+        rights.look().await();
+
+        assertThat(rights.get()).isEmpty();
+    }
+
+    @Test
+    void halfOfTheNodesChangeNothingEither() {
+        StaleAclGuard rights = among(2, true);
+        members.leave(2);
+
+        rights.look().await();
+
+        assertThat(rights.get()).isEmpty();
+    }
+
+    @Test
+    void aMajorityThatStopsLaterMayHaveChangedSomethingBefore() {
+        StaleAclGuard rights = among(3, true);
+        members.leave(2);
+        members.leave(3);
+        rights.look().await();
+        clock.advanceMs(StaleAclGuard.FORGIVEN_MS + 1);
+        rights.look().await();
+
+        members.stop(2);
+        members.stop(3);
+        rights.look().await();
+
+        assertThat(rights.get()).isPresent();
+    }
+
+    @Test
+    void nodesThatTakeAMomentToStopHaveChangedNothing() {
+        StaleAclGuard rights = among(3, true);
+        members.leave(2);
+        members.leave(3);
+        for (int look = 0; look < 20; look++) {
+            rights.look().await();
+            clock.advanceMs(100);
+        }
+
+        members.stop(2);
+        members.stop(3);
+        rights.look().await();
+
+        assertThat(rights.get()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatStoodStillDoubtsFromItsFirstMomentUntilItHasCommitted() {
+        StaleAclGuard rights = among(3, true);
+        clock.advanceMs(12_000);
+        assertThat(rights.get()).isPresent();
+        rights.look().await();
+
+        for (int second = 0; second < 7; second++) {
+            processPauseDetector.beat();
+            clock.advanceMs(1_000);
+        }
+        assertThat(majority.get()).isEmpty();
+        assertThat(rights.get()).isPresent();
+
+        rights.look().await();
+        assertThat(rights.get()).isEmpty();
+    }
+
+    @Test
+    void withoutUsersAndRulesThereIsNothingToDoubt() {
+        StaleAclGuard rights = among(3, false);
+        members.leave(2);
+        members.leave(3);
+
+        rights.look().await();
+
+        assertThat(rights.get()).isEmpty();
+    }
+
+    private StaleAclGuard among(int nodes, boolean hasRules) {
+        for (int node = 1; node <= nodes; node++) {
+            state = state.apply(
+                    List.of(new BrokerRegistered(new BrokerRegistration(node, List.of(), Optional.empty()))));
+            members.join(node, new UUID(node, node));
+        }
+        return new StaleAclGuard(vertx, clock, members, () -> state.image(), majority, metadata, hasRules);
+    }
+}
