@@ -1,5 +1,7 @@
 package io.millrace.metadata;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.PersistentMap;
 import io.millrace.common.TopicId;
 import io.millrace.security.access.Access;
@@ -27,7 +29,7 @@ public record ClusterImage(
         DynamicConfigs dynamicConfigs,
         SecurityImage security,
         MirrorImage mirrors,
-        Map<TieredPartitionId, RemoteLogRange> tiers) {
+        Map<PartitionId, RemoteLogRange> tiers) {
     /** Key of the cluster-wide dynamic default in {@link DynamicConfigs#brokers}. */
     public static final int CLUSTER_DEFAULT = -1;
 
@@ -113,7 +115,7 @@ public record ClusterImage(
 
     /** Returns what the partition has in remote storage. */
     public Optional<RemoteLogRange> tier(TopicId topicId, int partition) {
-        return Optional.ofNullable(tiers.get(new TieredPartitionId(topicId, partition)));
+        return Optional.ofNullable(tiers.get(new PartitionId(topicId, partition)));
     }
 
     public Optional<TopicRegistration> topic(String name) {

@@ -1,5 +1,7 @@
 package io.millrace.metadata;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.MetadataChange.AccessRuled;
 import io.millrace.metadata.MetadataChange.BrokerConfigChanged;
 import io.millrace.metadata.MetadataChange.BrokerRegistered;
@@ -57,7 +59,7 @@ final class ClusterStateBuilder {
     private DynamicConfigs dynamicConfigs;
     private SecurityImage security;
     private MirrorImage mirrors;
-    private PersistentMap<TieredPartitionId, RemoteLogRange> tiers;
+    private PersistentMap<PartitionId, RemoteLogRange> tiers;
     private final Map<TopicId, Set<Integer>> deleted;
     private long nextProducerId;
     private ImportedKafkaMetadata legacy;
@@ -155,7 +157,7 @@ final class ClusterStateBuilder {
         } else if (change instanceof MirrorTopicChanged mirror) {
             mirrors = mirrors.with(mirror.topicId(), mirror.as());
         } else if (change instanceof TierChanged tier) {
-            TieredPartitionId key = new TieredPartitionId(tier.topicId(), tier.partition());
+            PartitionId key = new PartitionId(tier.topicId(), tier.partition());
             tiers = tier.mark().map(mark -> tiers.with(key, mark)).orElseGet(() -> tiers.without(key));
         } else if (change instanceof TopicShelved shelf) {
             shelf.as()

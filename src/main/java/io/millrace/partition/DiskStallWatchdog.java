@@ -1,6 +1,7 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.StallCounter;
 import io.millrace.common.text.Amounts;
 import io.vertx.core.Vertx;
@@ -91,9 +92,9 @@ final class DiskStallWatchdog {
      * next, and the first metadata change makes this broker wait for the stalled owner to apply it.
      */
     private void giveWay(boolean isFirst) {
-        Set<TieredPartitionId> led = directory.all().stream()
+        Set<PartitionId> led = directory.all().stream()
                 .filter(hosted -> hosted.snapshot().closed().isEmpty())
-                .map(hosted -> new TieredPartitionId(
+                .map(hosted -> new PartitionId(
                         hosted.topicId(), hosted.topicPartition().partition()))
                 .collect(Collectors.toSet());
         if (isFirst) {

@@ -1,10 +1,11 @@
 package io.millrace.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.runtime.ImageListener;
 import io.millrace.common.OperationError;
@@ -60,7 +61,7 @@ public final class PartitionReconciler implements ImageListener {
     private Future<Void> lastImage = Future.succeededFuture();
 
     /** The tiered ranges in the last image, read by the workers that open logs. */
-    private volatile Map<TieredPartitionId, RemoteLogRange> tiers = Map.of();
+    private volatile Map<PartitionId, RemoteLogRange> tiers = Map.of();
 
     private record Opening(
             TopicPartition topicPartition, TopicId topicId, TopicConfig config, PartitionLeadership term) {}
@@ -144,7 +145,7 @@ public final class PartitionReconciler implements ImageListener {
     }
 
     /** Applies the tiered ranges. Must precede the leader epochs that depend on them. */
-    private void followTiers(Map<TieredPartitionId, RemoteLogRange> now) {
+    private void followTiers(Map<PartitionId, RemoteLogRange> now) {
         if (now != tiers) {
             tiers = now;
             directory.all().forEach(hosted -> hosted.tier(tier(hosted)));
@@ -153,7 +154,7 @@ public final class PartitionReconciler implements ImageListener {
 
     private Optional<RemoteLogRange> tier(HostedPartition hosted) {
         return Optional.ofNullable(tiers.get(
-                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition())));
+                new PartitionId(hosted.topicId(), hosted.topicPartition().partition())));
     }
 
     /** Returns the hosted partitions of a topic that have been reassigned to other brokers. */
@@ -267,7 +268,7 @@ public final class PartitionReconciler implements ImageListener {
         PartitionLog opened = logs.create(topicPartition, opening.topicId(), opening.config());
         opened.updateConfig(opening.config());
         Optional<RemoteLogRange> tier =
-                Optional.ofNullable(tiers.get(new TieredPartitionId(opening.topicId(), topicPartition.partition())));
+                Optional.ofNullable(tiers.get(new PartitionId(opening.topicId(), topicPartition.partition())));
         if (opening.term().leading() && !opening.term().mirroring()) {
             TieredLogAlignment.continueFrom(opened, tier);
             opened.beginLeaderEpoch(opening.term().leaderEpoch());

@@ -1,6 +1,7 @@
 package io.millrace.partition;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Clock;
 import io.millrace.common.OperationError;
 import io.millrace.common.TopicId;
@@ -146,7 +147,7 @@ public final class PartitionVerticles {
     }
 
     /** Yields several partitions at once. */
-    void giveWay(Set<TieredPartitionId> partitions) {
+    void giveWay(Set<PartitionId> partitions) {
         ports.withdrawals()
                 .withdrawAll(partitions)
                 .onFailure(undecided -> log.warn(

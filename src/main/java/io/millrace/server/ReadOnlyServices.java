@@ -1,5 +1,7 @@
 package io.millrace.server;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.EpochEnd;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
@@ -25,7 +27,6 @@ import io.millrace.coordinator.transaction.service.TransactionService;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.millrace.feature.queues.partition.SharePartitionStatus;
 import io.millrace.feature.queues.partition.ShareReply;
 import io.vertx.core.Future;
@@ -128,18 +129,18 @@ public final class ReadOnlyServices {
         return new SessionlessShareService() {
             @Override
             public Future<ShareReply> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
-                Map<SharePartitionId, Optional<OperationError>> refused = new HashMap<>();
+                Map<PartitionId, Optional<OperationError>> refused = new HashMap<>();
                 visit.acknowledgements().keySet().forEach(place -> refused.put(place, Optional.of(REFUSAL)));
                 return Future.succeededFuture(new ShareReply(0, refused, List.of()));
             }
 
             @Override
-            public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+            public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
                 return Future.succeededFuture(refused());
             }
 
             @Override
-            public Future<Long> releaseAll(String groupId, SharePartitionId place) {
+            public Future<Long> releaseAll(String groupId, PartitionId place) {
                 return Future.succeededFuture(0L);
             }
 

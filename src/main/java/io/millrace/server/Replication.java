@@ -1,8 +1,9 @@
 package io.millrace.server;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.Membership;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.controller.IsrDecisions;
 import io.millrace.metadata.runtime.CommittedIsrChanges;
 import io.millrace.metadata.runtime.ControllerVerticle;
@@ -89,11 +90,11 @@ final class Replication {
             }
 
             @Override
-            public Future<?> withdrawAll(Set<TieredPartitionId> partitions) {
+            public Future<?> withdrawAll(Set<PartitionId> partitions) {
                 return metadata.submit(state -> IsrDecisions.withdraw(
                         state,
                         nodeId,
-                        (topic, number) -> partitions.contains(new TieredPartitionId(topic.id(), number))));
+                        (topic, number) -> partitions.contains(new PartitionId(topic.id(), number))));
             }
         };
     }

@@ -1,5 +1,7 @@
 package io.millrace.testkit;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -9,7 +11,6 @@ import io.millrace.metadata.MirrorImage;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
 import io.millrace.metadata.SecurityImage;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.controller.Decision;
 import io.millrace.metadata.controller.IsrMember;
@@ -66,7 +67,7 @@ public final class ReplicatedNodes implements AutoCloseable {
     private final ConcurrentSkipListMap<Integer, PartitionRegistration> truth = new ConcurrentSkipListMap<>();
 
     /** What is in an object store; changed, as all images are told, by whoever has the lock of {@link #truth}. */
-    private Map<TieredPartitionId, RemoteLogRange> tiers = Map.of();
+    private Map<PartitionId, RemoteLogRange> tiers = Map.of();
 
     private final AtomicLong brokerEpochs = new AtomicLong();
 

@@ -1,5 +1,7 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterView;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
@@ -13,7 +15,6 @@ import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.ShareFetchResult;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.millrace.feature.queues.partition.ShareReply;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -55,7 +56,7 @@ public final class RoutedShares {
      */
     public record Visited(
             int lockMs,
-            Map<SharePartitionId, Optional<OperationError>> acknowledged,
+            Map<PartitionId, Optional<OperationError>> acknowledged,
             List<VisitedPartition> partitions) {}
 
     /**
@@ -63,7 +64,7 @@ public final class RoutedShares {
      *
      * @param batches may contain records that were not acquired
      */
-    public record VisitedPartition(SharePartitionId place, ByteBuffer batches, List<AcquiredRun> acquired) {}
+    public record VisitedPartition(PartitionId place, ByteBuffer batches, List<AcquiredRun> acquired) {}
 
     /** Returns fetch options with a strict record limit. */
     public static ShareFetchParams wishes(int maxWaitMs, int maxBytes, int maxRecords) {
@@ -89,15 +90,15 @@ public final class RoutedShares {
     }
 
     /** Returns the number of brokers that lead these partitions. */
-    public int leaders(List<SharePartitionId> places) {
+    public int leaders(List<PartitionId> places) {
         return byLeader(places).size();
     }
 
     /** Applies a consumer's acknowledgements and fetches records. The fetch limits are divided among the leaders. */
     public Future<Visited> visit(SessionlessShareRequest visit, ShareFetchParams wishes) {
-        Set<SharePartitionId> all = new LinkedHashSet<>(visit.places());
+        Set<PartitionId> all = new LinkedHashSet<>(visit.places());
         all.addAll(visit.acknowledgements().keySet());
-        Map<Integer, List<SharePartitionId>> leaders = byLeader(List.copyOf(all));
+        Map<Integer, List<PartitionId>> leaders = byLeader(List.copyOf(all));
         ShareFetchParams part = wishes(
                 wishes.maxWaitMs(),
                 parts(wishes.maxBytes(), leaders.size()),
@@ -112,8 +113,8 @@ public final class RoutedShares {
         return whole == 0 ? 0 : Math.max(1, whole / Math.max(1, count));
     }
 
-    private static SessionlessShareRequest part(SessionlessShareRequest visit, List<SharePartitionId> places) {
-        Map<SharePartitionId, List<Acknowledgement>> said = new HashMap<>(visit.acknowledgements());
+    private static SessionlessShareRequest part(SessionlessShareRequest visit, List<PartitionId> places) {
+        Map<PartitionId, List<Acknowledgement>> said = new HashMap<>(visit.acknowledgements());
         said.keySet().retainAll(new HashSet<>(places));
         return new SessionlessShareRequest(
                 visit.groupId(),
@@ -124,7 +125,7 @@ public final class RoutedShares {
     }
 
     private static Visited together(List<Visited> answers) {
-        Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
+        Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
         List<VisitedPartition> partitions = new ArrayList<>();
         int lockMs = 0;
         for (Visited answer : answers) {
@@ -136,7 +137,7 @@ public final class RoutedShares {
     }
 
     /** Immediately releases the records of a consumer that has left. */
-    public void leave(String groupId, String memberId, List<SharePartitionId> places) {
+    public void leave(String groupId, String memberId, List<PartitionId> places) {
         SessionlessShareRequest goodbye = new SessionlessShareRequest(groupId, memberId, "", List.of(), Map.of());
         byLeader(places).keySet().forEach(node -> {
             if (node == nodeId) {
@@ -153,7 +154,7 @@ public final class RoutedShares {
     }
 
     /** Redelivers acknowledged records to a group. Returns the log start offset. */
-    public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+    public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
         int leader = byLeader(List.of(place)).keySet().iterator().next();
         return leader == nodeId
                 ? own.reopen(groupId, place, offsets, times)
@@ -164,9 +165,9 @@ public final class RoutedShares {
                         ANSWER_GRACE_MS);
     }
 
-    private Map<Integer, List<SharePartitionId>> byLeader(List<SharePartitionId> places) {
-        Map<Integer, List<SharePartitionId>> leaders = new LinkedHashMap<>();
-        for (SharePartitionId place : places) {
+    private Map<Integer, List<PartitionId>> byLeader(List<PartitionId> places) {
+        Map<Integer, List<PartitionId>> leaders = new LinkedHashMap<>();
+        for (PartitionId place : places) {
             int leader = PartitionsByLeader.leaderOf(
                     cluster.image(), nodeId, new Place(place.topicId(), "", place.partition()));
             leaders.computeIfAbsent(leader, node -> new ArrayList<>()).add(place);
@@ -189,7 +190,7 @@ public final class RoutedShares {
     }
 
     private static Visited unanswered(SessionlessShareRequest visit, OperationError operationError) {
-        Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
+        Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
         visit.acknowledgements().keySet().forEach(place -> acknowledged.put(place, Optional.of(operationError)));
         return new Visited(0, acknowledged, List.of());
     }
@@ -201,7 +202,7 @@ public final class RoutedShares {
     /** Omits partitions that returned no records, for any reason. The next fetch retries them. */
     private static Visited inMemory(ShareReply reply) {
         List<VisitedPartition> partitions = new ArrayList<>();
-        Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>(reply.acknowledged());
+        Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>(reply.acknowledged());
         for (ShareFetchResult records : reply.records()) {
             try (RecordSlice slice = records.records()) {
                 if (!records.acquired().isEmpty()) {

@@ -1,5 +1,7 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
@@ -11,7 +13,6 @@ import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -32,7 +33,7 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
     static final PeerRequest<ShareFetchRpc, Visited> KIND =
             new PeerRequest<>("http-share", 1, new QuestionCodec(), new AnswerCodec());
 
-    private static final PeerCodec<SharePartitionId> PLACE = new PlaceCodec();
+    private static final PeerCodec<PartitionId> PLACE = new PlaceCodec();
     private static final PeerCodec<Acknowledgement> ACKNOWLEDGEMENT = new AcknowledgementCodec();
     private static final PeerCodec<AcquiredRun> RUN = new RunCodec();
     private static final PeerCodec<VisitedPartition> PARTITION = new PartitionCodec();
@@ -46,7 +47,7 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
             PeerFields.writeText(out, visit.client());
             PeerFields.writeList(out, visit.places(), PLACE);
             out.writeInt(visit.acknowledgements().size());
-            for (Map.Entry<SharePartitionId, List<Acknowledgement>> said :
+            for (Map.Entry<PartitionId, List<Acknowledgement>> said :
                     visit.acknowledgements().entrySet()) {
                 PLACE.write(out, said.getKey());
                 PeerFields.writeList(out, said.getValue(), ACKNOWLEDGEMENT);
@@ -63,8 +64,8 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
             String groupId = PeerFields.readText(in);
             String memberId = PeerFields.readText(in);
             String client = PeerFields.readText(in);
-            List<SharePartitionId> places = PeerFields.readList(in, PLACE);
-            Map<SharePartitionId, List<Acknowledgement>> said = new HashMap<>();
+            List<PartitionId> places = PeerFields.readList(in, PLACE);
+            Map<PartitionId, List<Acknowledgement>> said = new HashMap<>();
             for (int count = in.readInt(); count > 0; count--) {
                 said.put(PLACE.read(in), PeerFields.readList(in, ACKNOWLEDGEMENT));
             }
@@ -74,16 +75,16 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
         }
     }
 
-    private static final class PlaceCodec implements PeerCodec<SharePartitionId> {
+    private static final class PlaceCodec implements PeerCodec<PartitionId> {
         @Override
-        public void write(DataOutput out, SharePartitionId place) throws IOException {
+        public void write(DataOutput out, PartitionId place) throws IOException {
             PeerFields.writeTopicId(out, place.topicId());
             out.writeInt(place.partition());
         }
 
         @Override
-        public SharePartitionId read(DataInput in) throws IOException {
-            return new SharePartitionId(PeerFields.readTopicId(in), in.readInt());
+        public PartitionId read(DataInput in) throws IOException {
+            return new PartitionId(PeerFields.readTopicId(in), in.readInt());
         }
     }
 
@@ -144,7 +145,7 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
         public void write(DataOutput out, Visited answer) throws IOException {
             out.writeInt(answer.lockMs());
             out.writeInt(answer.acknowledged().size());
-            for (Map.Entry<SharePartitionId, Optional<OperationError>> each :
+            for (Map.Entry<PartitionId, Optional<OperationError>> each :
                     answer.acknowledged().entrySet()) {
                 PLACE.write(out, each.getKey());
                 OUTCOME.write(
@@ -159,9 +160,9 @@ record ShareFetchRpc(SessionlessShareRequest visit, ShareFetchParams wishes, boo
         @Override
         public Visited read(DataInput in) throws IOException {
             int lockMs = in.readInt();
-            Map<SharePartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
+            Map<PartitionId, Optional<OperationError>> acknowledged = new LinkedHashMap<>();
             for (int count = in.readInt(); count > 0; count--) {
-                SharePartitionId place = PLACE.read(in);
+                PartitionId place = PLACE.read(in);
                 acknowledged.put(
                         place,
                         OUTCOME.read(in) instanceof Outcome.Refused<Boolean> refused

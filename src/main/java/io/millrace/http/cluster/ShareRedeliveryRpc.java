@@ -1,15 +1,16 @@
 package io.millrace.http.cluster;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 
 /** A request to redeliver records to a share group, for a partition led by another broker. Immutable. */
-record ShareRedeliveryRpc(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+record ShareRedeliveryRpc(String groupId, PartitionId place, List<Long> offsets, int times) {
     private static final PeerCodec<Long> NUMBER = new NumberCodec();
 
     /** The response is the log start offset. */
@@ -30,7 +31,7 @@ record ShareRedeliveryRpc(String groupId, SharePartitionId place, List<Long> off
         public ShareRedeliveryRpc read(DataInput in) throws IOException {
             return new ShareRedeliveryRpc(
                     PeerFields.readText(in),
-                    new SharePartitionId(PeerFields.readTopicId(in), in.readInt()),
+                    new PartitionId(PeerFields.readTopicId(in), in.readInt()),
                     PeerFields.readList(in, NUMBER),
                     in.readInt());
         }

@@ -1,5 +1,7 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ChangeKind;
 import io.millrace.metadata.ClusterState;
@@ -9,7 +11,6 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicShelved;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.SoftDeletedTopic;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
@@ -49,7 +50,7 @@ public final class SoftDeleteDecisions {
      *
      * @param delayMs how long a deleted topic stays restorable
      */
-    public static Decision<List<TieredPartitionId>> sweep(ClusterState state, long nowMs, long delayMs) {
+    public static Decision<List<PartitionId>> sweep(ClusterState state, long nowMs, long delayMs) {
         List<MetadataChange> changes = new ArrayList<>();
         state.shelved().forEach((id, shelved) -> {
             if (shelved.untilMs() == 0 && delayMs > 0) {
@@ -59,7 +60,7 @@ public final class SoftDeleteDecisions {
                 changes.add(new TopicShelved(id, Optional.empty()));
             }
         });
-        List<TieredPartitionId> over = state.image().tiers().keySet().stream()
+        List<PartitionId> over = state.image().tiers().keySet().stream()
                 .filter(key -> state.image().topic(key.topicId()).isEmpty())
                 .filter(key -> !state.shelved().containsKey(key.topicId()))
                 .toList();

@@ -1,11 +1,12 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterState;
 import io.millrace.metadata.MetadataChange;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +45,7 @@ public final class TierDecisions {
      * that is in effect.
      */
     public static Decision<Boolean> end(
-            ClusterState state, TieredPartitionId key, int leader, int leaderEpoch, RemoteLogRange last) {
+            ClusterState state, PartitionId key, int leader, int leaderEpoch, RemoteLogRange last) {
         boolean leads = state.image()
                 .topic(key.topicId())
                 .flatMap(topic -> topic.partition(key.partition()))
@@ -56,7 +57,7 @@ public final class TierDecisions {
     }
 
     /** Clears the state of deleted topics' partitions whose objects have been removed. */
-    public static Decision<Boolean> forget(ClusterState state, List<TieredPartitionId> swept) {
+    public static Decision<Boolean> forget(ClusterState state, List<PartitionId> swept) {
         List<MetadataChange> changes = swept.stream()
                 .filter(key -> state.image().topic(key.topicId()).isEmpty())
                 .filter(key -> state.image().tiers().containsKey(key))

@@ -1,6 +1,7 @@
 package io.millrace.metadata.runtime;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import io.vertx.core.Future;
 import java.util.Set;
@@ -16,7 +17,7 @@ public interface IsrWithdrawals {
     Future<?> withdraw(TopicId topicId, int partition);
 
     /** Leaves the ISRs of several partitions, at once if possible. */
-    default Future<?> withdrawAll(Set<TieredPartitionId> partitions) {
+    default Future<?> withdrawAll(Set<PartitionId> partitions) {
         return Future.join(partitions.stream()
                 .map(key -> withdraw(key.topicId(), key.partition()))
                 .toList());

@@ -1,5 +1,7 @@
 package io.millrace.partition.disk;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.InternalTopics;
@@ -14,7 +16,6 @@ import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.cluster.rpc.PeerCalls;
 import io.millrace.partition.disk.LowDiskSpaceRpc.Part;
 import io.millrace.partition.disk.LowDiskSpaceRpc.Shortage;
-import io.millrace.partition.disk.LowDiskSpaceState.Place;
 import io.millrace.log.directory.LogManager;
 import io.millrace.log.directory.LogManager.LogDirState;
 import io.vertx.core.Future;
@@ -159,13 +160,13 @@ public final class DiskSpaceMonitor implements MetricsSource {
         }
     }
 
-    private Map<Place, DiskHeadroom> heardNow() {
+    private Map<PartitionId, DiskHeadroom> heardNow() {
         long nowMs = clock.monotonicMs();
         heard.values().removeIf(one -> nowMs - one.atMs() > BELIEVED_MS);
-        Map<Place, DiskHeadroom> least = new HashMap<>();
+        Map<PartitionId, DiskHeadroom> least = new HashMap<>();
         for (Heard one : heard.values()) {
             for (Part part : one.shortage().parts()) {
-                for (Place copy : part.copies()) {
+                for (PartitionId copy : part.copies()) {
                     least.merge(copy, part.room(), (a, b) -> a.pauseMs() >= b.pauseMs() ? a : b);
                 }
             }
@@ -175,7 +176,7 @@ public final class DiskSpaceMonitor implements MetricsSource {
 
     private Map<Integer, List<Part>> shortagesByLeader(Map<Path, DiskHeadroom> here) {
         ClusterImage image = cluster.image();
-        Map<Integer, Map<Path, List<Place>>> copies = new HashMap<>();
+        Map<Integer, Map<Path, List<PartitionId>>> copies = new HashMap<>();
         for (HostedPartition partition : partitions.all()) {
             Path directory = partition.log().directory().getParent();
             if (here.containsKey(directory)
@@ -183,7 +184,7 @@ public final class DiskSpaceMonitor implements MetricsSource {
                 leaderOf(partition, image)
                         .ifPresent(leader -> copies.computeIfAbsent(leader, one -> new HashMap<>())
                                 .computeIfAbsent(directory, one -> new ArrayList<>())
-                                .add(new Place(
+                                .add(new PartitionId(
                                         partition.topicId(),
                                         partition.topicPartition().partition())));
             }

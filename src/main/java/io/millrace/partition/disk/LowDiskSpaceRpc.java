@@ -1,9 +1,10 @@
 package io.millrace.partition.disk;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import io.millrace.cluster.rpc.PeerCodec;
 import io.millrace.cluster.rpc.PeerRequest;
-import io.millrace.partition.disk.LowDiskSpaceState.Place;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class LowDiskSpaceRpc {
     }
 
     /** The replicas in one log directory. Immutable. */
-    record Part(DiskHeadroom room, List<Place> copies) {
+    record Part(DiskHeadroom room, List<PartitionId> copies) {
         Part {
             copies = List.copyOf(copies);
         }
@@ -59,7 +60,7 @@ final class LowDiskSpaceRpc {
                 out.writeLong(part.room().usableBytes());
                 out.writeLong(part.room().minFreeBytes());
                 out.writeInt(part.copies().size());
-                for (Place copy : part.copies()) {
+                for (PartitionId copy : part.copies()) {
                     out.writeLong(copy.topicId().mostSignificantBits());
                     out.writeLong(copy.topicId().leastSignificantBits());
                     out.writeInt(copy.partition());
@@ -73,9 +74,9 @@ final class LowDiskSpaceRpc {
             List<Part> parts = new ArrayList<>();
             for (int left = count(in); left > 0; left--) {
                 DiskHeadroom room = new DiskHeadroom(in.readUTF(), in.readLong(), in.readLong());
-                List<Place> copies = new ArrayList<>();
+                List<PartitionId> copies = new ArrayList<>();
                 for (int more = count(in); more > 0; more--) {
-                    copies.add(new Place(new TopicId(in.readLong(), in.readLong()), in.readInt()));
+                    copies.add(new PartitionId(new TopicId(in.readLong(), in.readLong()), in.readInt()));
                 }
                 parts.add(new Part(room, copies));
             }

@@ -1,5 +1,7 @@
 package io.millrace.partition.disk;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import io.millrace.partition.HostedPartition;
 import java.nio.file.Path;
@@ -15,8 +17,6 @@ public final class LowDiskSpaceState {
     private volatile View view = View.AMPLE;
     private final LongAdder refused = new LongAdder();
 
-    /** A partition, identified by topic ID. */
-    record Place(TopicId topicId, int partition) {}
 
     /**
      * The disks that are low on space. Immutable.
@@ -24,11 +24,11 @@ public final class LowDiskSpaceState {
      * @param here local disks, by log directory
      * @param atFollowers the partitions led by this broker that have an in-sync follower low on space
      */
-    private record View(Map<Path, DiskHeadroom> here, Map<Place, DiskHeadroom> atFollowers) {
+    private record View(Map<Path, DiskHeadroom> here, Map<PartitionId, DiskHeadroom> atFollowers) {
         private static final View AMPLE = new View(Map.of(), Map.of());
     }
 
-    void show(Map<Path, DiskHeadroom> here, Map<Place, DiskHeadroom> atFollowers) {
+    void show(Map<Path, DiskHeadroom> here, Map<PartitionId, DiskHeadroom> atFollowers) {
         view = here.isEmpty() && atFollowers.isEmpty()
                 ? View.AMPLE
                 : new View(Map.copyOf(here), Map.copyOf(atFollowers));
@@ -46,7 +46,7 @@ public final class LowDiskSpaceState {
         View now = view;
         DiskHeadroom here = now.here().get(partition.log().directory().getParent());
         DiskHeadroom away = now.atFollowers()
-                .get(new Place(partition.topicId(), partition.topicPartition().partition()));
+                .get(new PartitionId(partition.topicId(), partition.topicPartition().partition()));
         if (here == null || away == null) {
             return Optional.ofNullable(here == null ? away : here);
         }

@@ -1,9 +1,10 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.role.LeaderFetchResult;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ final class FollowedPartition {
         RESTING
     }
 
-    private final PartitionKey key;
+    private final PartitionId key;
     private final HostedPartition hosted;
     private State state = State.WANTED;
     private @Nullable PartitionFetch told;
@@ -44,12 +45,12 @@ final class FollowedPartition {
     /** Whether the current failure has been logged, to suppress repeats. */
     private boolean failing;
 
-    FollowedPartition(PartitionKey key, HostedPartition hosted) {
+    FollowedPartition(PartitionId key, HostedPartition hosted) {
         this.key = key;
         this.hosted = hosted;
     }
 
-    PartitionKey key() {
+    PartitionId key() {
         return key;
     }
 

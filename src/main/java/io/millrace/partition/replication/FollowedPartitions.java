@@ -1,8 +1,9 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replication.FollowedPartition.State;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -17,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariant: every pending update is for a partition that is in the session or was removed from it.
  */
 final class FollowedPartitions {
-    private final Map<PartitionKey, FollowedPartition> partitions = new HashMap<>();
+    private final Map<PartitionId, FollowedPartition> partitions = new HashMap<>();
 
     /** The partitions whose position must be sent to the leader, in FIFO order. */
-    private final Map<PartitionKey, FollowedPartition> untold = new LinkedHashMap<>();
+    private final Map<PartitionId, FollowedPartition> untold = new LinkedHashMap<>();
 
-    private final List<PartitionKey> ended = new ArrayList<>();
+    private final List<PartitionId> ended = new ArrayList<>();
 
     /** Adds a partition, or rechecks the position of one already in the session. */
-    void update(PartitionKey key, HostedPartition hosted) {
+    void update(PartitionId key, HostedPartition hosted) {
         FollowedPartition known = partitions.get(key);
         if (known == null || known.hosted() != hosted) {
             known = new FollowedPartition(key, hosted);
@@ -35,7 +36,7 @@ final class FollowedPartitions {
         tellIfNew(known);
     }
 
-    void remove(PartitionKey key) {
+    void remove(PartitionId key) {
         if (partitions.remove(key) != null) {
             untold.remove(key);
             ended.add(key);
@@ -43,7 +44,7 @@ final class FollowedPartitions {
     }
 
     @Nullable
-    FollowedPartition find(PartitionKey key) {
+    FollowedPartition find(PartitionId key) {
         return partitions.get(key);
     }
 

@@ -1,12 +1,13 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Clock;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.waiting.PartitionSnapshot;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,13 +43,13 @@ final class FollowerSession {
     private final BlockingPool coldReads;
     private final Clock clock;
     private final ReplicationThrottle throttle;
-    private final Map<PartitionKey, ParkedReplicaFetch> fetches = new HashMap<>();
+    private final Map<PartitionId, ParkedReplicaFetch> fetches = new HashMap<>();
 
     /** The fetches that have a response ready, in service order. */
-    private final Map<PartitionKey, ParkedReplicaFetch> ready = new LinkedHashMap<>();
+    private final Map<PartitionId, ParkedReplicaFetch> ready = new LinkedHashMap<>();
 
     /** The fetches that are ready but throttled. */
-    private final Map<PartitionKey, ParkedReplicaFetch> held = new LinkedHashMap<>();
+    private final Map<PartitionId, ParkedReplicaFetch> held = new LinkedHashMap<>();
 
     /** The fetches for partitions that this broker does not know. */
     private final List<PartitionFetch> strangers = new ArrayList<>();

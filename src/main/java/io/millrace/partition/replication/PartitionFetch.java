@@ -1,5 +1,7 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import io.millrace.partition.role.FollowerPosition;
 import io.millrace.partition.replica.FetchPoint;
@@ -16,14 +18,12 @@ import io.millrace.partition.replica.FetchPoint;
  *     unchanged
  */
 record PartitionFetch(
-        PartitionKey key, FetchPoint point, long acknowledgedEnd, long highWatermark, long logStart, boolean wanted) {
+        PartitionId key, FetchPoint point, long acknowledgedEnd, long highWatermark, long logStart, boolean wanted) {
     static final int NOT_FOLLOWING = -1;
     static final long NOT_SAID = -1;
 
-    /** A partition, identified by topic ID and index. Immutable. */
-    record PartitionKey(TopicId topicId, int partition) {}
 
-    static PartitionFetch at(PartitionKey key, FollowerPosition position, boolean wanted) {
+    static PartitionFetch at(PartitionId key, FollowerPosition position, boolean wanted) {
         return new PartitionFetch(
                 key,
                 position.point(),
@@ -33,7 +33,7 @@ record PartitionFetch(
                 wanted);
     }
 
-    static PartitionFetch end(PartitionKey key) {
+    static PartitionFetch end(PartitionId key) {
         return new PartitionFetch(key, new FetchPoint(NOT_FOLLOWING, 0, FetchPoint.NO_EPOCH), 0, 0, 0, false);
     }
 

@@ -1,7 +1,8 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.partition.role.LeaderFetchResult;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import java.util.Optional;
 
 /**
@@ -11,7 +12,7 @@ import java.util.Optional;
  *     from versions that do not report it
  * @param answer empty if the broker is not the partition's leader in the requested epoch
  */
-record PartitionFetchResponse(PartitionKey key, Optional<LeaderFetchResult> answer, long heldByAll) {
+record PartitionFetchResponse(PartitionId key, Optional<LeaderFetchResult> answer, long heldByAll) {
     static final long NOT_SAID = -1;
 
     /**

@@ -1,7 +1,8 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.partition.HostedPartition;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -72,12 +73,12 @@ final class ReplicaFetcher {
     }
 
     /** Adds a partition, or rechecks the position of one already in the session. Call {@link #pump} afterwards. */
-    void update(PartitionKey key, HostedPartition hosted) {
+    void update(PartitionId key, HostedPartition hosted) {
         partitions.update(key, hosted);
     }
 
     /** Removes a partition. Call {@link #pump} afterwards. */
-    void remove(PartitionKey key) {
+    void remove(PartitionId key) {
         partitions.remove(key);
     }
 

@@ -1,10 +1,11 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Clock;
 import io.millrace.partition.FollowerListener;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.role.FollowerPosition;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,7 +39,7 @@ public final class ReplicaFetchers implements FollowerListener {
     private final Set<HostedPartition> moved = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final Map<Integer, ReplicaFetcher> fetchers = new HashMap<>();
-    private final Map<PartitionKey, Assignment> assignments = new HashMap<>();
+    private final Map<PartitionId, Assignment> assignments = new HashMap<>();
     private boolean stopped;
 
     /** The fetcher that a partition is assigned to. */
@@ -91,8 +92,8 @@ public final class ReplicaFetchers implements FollowerListener {
     }
 
     private void assign(HostedPartition partition, Set<ReplicaFetcher> touched) {
-        PartitionKey key =
-                new PartitionKey(partition.topicId(), partition.topicPartition().partition());
+        PartitionId key =
+                new PartitionId(partition.topicId(), partition.topicPartition().partition());
         FollowerPosition position = partition.followerPosition();
         Assignment before = assignments.get(key);
         if (!position.following()) {
@@ -110,7 +111,7 @@ public final class ReplicaFetchers implements FollowerListener {
         touched.add(fetcher);
     }
 
-    private void leave(PartitionKey key, Assignment before, Set<ReplicaFetcher> touched) {
+    private void leave(PartitionId key, Assignment before, Set<ReplicaFetcher> touched) {
         assignments.remove(key);
         before.fetcher().remove(key);
         touched.add(before.fetcher());

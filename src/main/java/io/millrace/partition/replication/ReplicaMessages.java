@@ -1,9 +1,10 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -170,7 +171,7 @@ final class ReplicaMessages {
             checkVersion(in);
             boolean known = in.get() == OK;
             int count = count(in, LEAST_ANSWER_BYTES);
-            List<PartitionKey> keys = new ArrayList<>(count);
+            List<PartitionId> keys = new ArrayList<>(count);
             List<Optional<LeaderFetchResult>> said = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 keys.add(key(in));
@@ -234,7 +235,7 @@ final class ReplicaMessages {
         return count;
     }
 
-    private static void putKey(ByteBuffer out, PartitionKey key) {
+    private static void putKey(ByteBuffer out, PartitionId key) {
         out.putLong(key.topicId().mostSignificantBits()).putLong(key.topicId().leastSignificantBits());
         out.putInt(key.partition());
     }
@@ -247,7 +248,7 @@ final class ReplicaMessages {
         return new FetchPoint(in.getInt(), in.getLong(), in.getInt());
     }
 
-    private static PartitionKey key(ByteBuffer in) {
-        return new PartitionKey(new TopicId(in.getLong(), in.getLong()), in.getInt());
+    private static PartitionId key(ByteBuffer in) {
+        return new PartitionId(new TopicId(in.getLong(), in.getLong()), in.getInt());
     }
 }

@@ -1,5 +1,7 @@
 package io.millrace.http.consumers;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,7 +32,6 @@ import io.millrace.coordinator.group.service.GroupService;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.millrace.feature.queues.partition.SharePartitionStatus;
 import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.testkit.Await;
@@ -80,12 +81,12 @@ class ConsumerHubTest {
         }
 
         @Override
-        public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+        public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
             throw new UnsupportedOperationException("not asked here");
         }
 
         @Override
-        public Future<Long> releaseAll(String groupId, SharePartitionId place) {
+        public Future<Long> releaseAll(String groupId, PartitionId place) {
             throw new UnsupportedOperationException("not asked here");
         }
 

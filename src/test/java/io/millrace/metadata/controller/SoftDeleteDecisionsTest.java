@@ -1,5 +1,7 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.BrokerRegistration;
@@ -11,7 +13,6 @@ import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
 import io.millrace.common.TopicId;
@@ -111,10 +112,10 @@ class SoftDeleteDecisionsTest {
 
     @Test
     void objectsGoOnlyWhenTheTopicCannotComeBackAnyMore() {
-        Decision<List<TieredPartitionId>> noted = SoftDeleteDecisions.sweep(deleted(), 1_000, DAY_MS);
+        Decision<List<PartitionId>> noted = SoftDeleteDecisions.sweep(deleted(), 1_000, DAY_MS);
         ClusterState timed = deleted().apply(noted.changes());
-        Decision<List<TieredPartitionId>> early = SoftDeleteDecisions.sweep(timed, DAY_MS, DAY_MS);
-        Decision<List<TieredPartitionId>> due = SoftDeleteDecisions.sweep(timed, 1_000 + DAY_MS, DAY_MS);
+        Decision<List<PartitionId>> early = SoftDeleteDecisions.sweep(timed, DAY_MS, DAY_MS);
+        Decision<List<PartitionId>> due = SoftDeleteDecisions.sweep(timed, 1_000 + DAY_MS, DAY_MS);
         ClusterState over = timed.apply(due.changes());
 
         assertThat(noted.reply()).isEmpty();
@@ -122,6 +123,6 @@ class SoftDeleteDecisionsTest {
         assertThat(due.reply()).isEmpty();
         assertThat(SoftDeleteDecisions.restore(over, BY_NAME).reply()).isInstanceOf(Outcome.Refused.class);
         assertThat(SoftDeleteDecisions.sweep(over, 1_000 + DAY_MS, DAY_MS).reply())
-                .containsExactly(new TieredPartitionId(ID, 0));
+                .containsExactly(new PartitionId(ID, 0));
     }
 }

@@ -1,5 +1,7 @@
 package io.millrace.metadata.controller;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.ClusterState;
@@ -8,7 +10,6 @@ import io.millrace.metadata.MetadataChange.TopicCreated;
 import io.millrace.metadata.MetadataChange.TopicDeleted;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.TopicId;
 import java.util.List;
@@ -51,7 +52,7 @@ class TierDecisionsTest {
                         .changes())
                 .apply(List.of(new TopicDeleted(TOPIC, List.of(1, 2))));
 
-        ClusterState swept = deleted.apply(TierDecisions.forget(deleted, List.of(new TieredPartitionId(TOPIC, 0)))
+        ClusterState swept = deleted.apply(TierDecisions.forget(deleted, List.of(new PartitionId(TOPIC, 0)))
                 .changes());
 
         assertThat(deleted.image().tier(TOPIC, 0)).isPresent();

@@ -1,5 +1,7 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +11,6 @@ import io.millrace.common.SystemClock;
 import io.millrace.common.config.BrokerConfig;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import io.millrace.partition.replication.ReplicationThrottle.Side;
 import io.millrace.testkit.ReplicatedNodes;
 import io.vertx.core.Context;
@@ -94,7 +95,7 @@ class FollowerSessionTest {
 
     private PartitionFetch at(int partition, int leaderEpoch) {
         return new PartitionFetch(
-                new PartitionKey(nodes.topicId, partition),
+                new PartitionId(nodes.topicId, partition),
                 new FetchPoint(leaderEpoch, 0, FetchPoint.NO_EPOCH),
                 0,
                 0,

@@ -1,12 +1,13 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import static io.millrace.testkit.HostedNode.await;
 import static io.millrace.testkit.HostedNode.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import io.millrace.testkit.ReplicatedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ class ParkedReplicaFetchTest {
 
     private ParkedReplicaFetch standingAt(long fetchOffset) {
         PartitionFetch fetch = new PartitionFetch(
-                new PartitionKey(nodes.topicId, 0), new FetchPoint(1, fetchOffset, 0), fetchOffset, 0, 0, true);
+                new PartitionId(nodes.topicId, 0), new FetchPoint(1, fetchOffset, 0), fetchOffset, 0, 0, true);
         ParkedReplicaFetch standing =
                 new ParkedReplicaFetch(leader(), fetch, nodes.vertx.getOrCreateContext(), ready -> {});
         standing.renew(fetch);

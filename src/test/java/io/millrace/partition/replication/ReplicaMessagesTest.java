@@ -1,12 +1,13 @@
 package io.millrace.partition.replication;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.common.TopicId;
 import io.millrace.partition.role.LeaderFetchResult;
 import io.millrace.partition.replica.FetchPoint;
-import io.millrace.partition.replication.PartitionFetch.PartitionKey;
 import io.millrace.partition.replication.ReplicaMessages.UnreadableMessage;
 import io.millrace.testkit.Seeds;
 import java.nio.ByteBuffer;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 class ReplicaMessagesTest {
-    private static final PartitionKey KEY = new PartitionKey(new TopicId(1, 2), 3);
+    private static final PartitionId KEY = new PartitionId(new TopicId(1, 2), 3);
     private static final FetchPoint POINT = new FetchPoint(4, 5, 3);
     private static final PartitionFetch FETCH = new PartitionFetch(KEY, POINT, 5, 4, 2, true);
 

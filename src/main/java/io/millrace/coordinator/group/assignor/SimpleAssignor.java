@@ -1,5 +1,7 @@
 package io.millrace.coordinator.group.assignor;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +20,6 @@ import java.util.TreeSet;
 public final class SimpleAssignor {
     public static final String NAME = "simple";
 
-    private record Place(TopicId topic, int partition) {}
 
     /**
      * Computes the assignment by member ID.
@@ -26,11 +27,11 @@ public final class SimpleAssignor {
      * @param partitions the available partitions, by topic
      */
     public Map<String, PartitionSet> assign(List<Assignee> members, Map<TopicId, ? extends Set<Integer>> partitions) {
-        Map<Place, Set<String>> sharers = new LinkedHashMap<>();
-        Map<String, List<Place>> given = new LinkedHashMap<>();
+        Map<PartitionId, Set<String>> sharers = new LinkedHashMap<>();
+        Map<String, List<PartitionId>> given = new LinkedHashMap<>();
         members.stream().map(Assignee::memberId).sorted().forEach(id -> given.put(id, new ArrayList<>()));
         partitions.forEach((topic, numbers) ->
-                new TreeSet<>(numbers).forEach(number -> sharers.put(new Place(topic, number), new TreeSet<>())));
+                new TreeSet<>(numbers).forEach(number -> sharers.put(new PartitionId(topic, number), new TreeSet<>())));
         Map<String, Assignee> byId = new HashMap<>();
         members.forEach(member -> byId.put(member.memberId(), member));
         if (members.isEmpty() || sharers.isEmpty()) {
@@ -59,16 +60,16 @@ public final class SimpleAssignor {
 
     private static void keep(
             Map<String, Assignee> members,
-            Map<Place, Set<String>> sharers,
-            Map<String, List<Place>> given,
+            Map<PartitionId, Set<String>> sharers,
+            Map<String, List<PartitionId>> given,
             int mostSharers,
             int mostPlaces) {
         given.forEach((id, own) -> {
             Assignee member = members.get(id);
             sharers.forEach((place, with) -> {
                 boolean fits = member != null
-                        && member.topics().contains(place.topic())
-                        && member.current().contains(place.topic(), place.partition())
+                        && member.topics().contains(place.topicId())
+                        && member.current().contains(place.topicId(), place.partition())
                         && with.size() < mostSharers
                         && own.size() < mostPlaces;
                 if (fits) {
@@ -81,10 +82,10 @@ public final class SimpleAssignor {
 
     /** Assigns the partition to the member with the fewest partitions. */
     private static void give(
-            Place place, Set<String> sharers, Map<String, List<Place>> given, Map<String, Assignee> members) {
+            PartitionId place, Set<String> sharers, Map<String, List<PartitionId>> given, Map<String, Assignee> members) {
         given.keySet().stream()
                 .filter(id ->
-                        members.containsKey(id) && members.get(id).topics().contains(place.topic()))
+                        members.containsKey(id) && members.get(id).topics().contains(place.topicId()))
                 .min(Comparator.comparingInt(
                         id -> given.getOrDefault(id, List.of()).size()))
                 .ifPresent(id -> {
@@ -94,7 +95,7 @@ public final class SimpleAssignor {
     }
 
     /** Assigns the member the partition that the fewest members share. */
-    private static void join(Assignee member, List<Place> own, Map<Place, Set<String>> sharers) {
+    private static void join(Assignee member, List<PartitionId> own, Map<PartitionId, Set<String>> sharers) {
         sharers.entrySet().stream()
                 .filter(entry -> member.topics().contains(entry.getKey().topic()))
                 .min(Comparator.comparingInt(entry -> entry.getValue().size()))
@@ -104,11 +105,11 @@ public final class SimpleAssignor {
                 });
     }
 
-    private static Map<String, PartitionSet> sets(Map<String, List<Place>> given) {
+    private static Map<String, PartitionSet> sets(Map<String, List<PartitionId>> given) {
         Map<String, PartitionSet> sets = new HashMap<>();
         given.forEach((id, own) -> {
             PartitionSet.Builder builder = PartitionSet.builder();
-            own.forEach(place -> builder.add(place.topic(), place.partition()));
+            own.forEach(place -> builder.add(place.topicId(), place.partition()));
             sets.put(id, builder.build());
         });
         return sets;

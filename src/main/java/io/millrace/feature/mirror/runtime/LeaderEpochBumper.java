@@ -1,5 +1,7 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.controller.MirrorDecisions;
 import io.millrace.metadata.controller.SourceLeaderEpoch;
 import io.millrace.metadata.runtime.MetadataCommands;
@@ -21,10 +23,9 @@ final class LeaderEpochBumper {
 
     private final MetadataCommands metadata;
     private final Context context;
-    private final Map<TopicPartitionId, SourceLeaderEpoch> waiting = new LinkedHashMap<>();
+    private final Map<PartitionId, SourceLeaderEpoch> waiting = new LinkedHashMap<>();
     private boolean underWay;
 
-    private record TopicPartitionId(TopicId topic, int partition) {}
 
     LeaderEpochBumper(MetadataCommands metadata, Context context) {
         this.metadata = metadata;
@@ -34,7 +35,7 @@ final class LeaderEpochBumper {
     /** Requests a bump. The caller checks later and retries if it has not happened. */
     void raise(SourceLeaderEpoch term) {
         context.runOnContext(ignored -> {
-            waiting.put(new TopicPartitionId(term.topicId(), term.partition()), term);
+            waiting.put(new PartitionId(term.topicId(), term.partition()), term);
             submit();
         });
     }

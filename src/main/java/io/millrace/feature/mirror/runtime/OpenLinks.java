@@ -1,5 +1,7 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.MirrorLink;
 import io.millrace.metadata.MirrorOptions;
@@ -52,7 +54,7 @@ public final class OpenLinks implements ImageListener {
             MirrorLink link,
             Optional<MirrorSource> source,
             Optional<String> trouble,
-            Map<Place, MirroredPartition> partitions,
+            Map<PartitionId, MirroredPartition> partitions,
             LinkHealth health) {
         private void close() {
             source.ifPresent(open -> {
@@ -62,8 +64,6 @@ public final class OpenLinks implements ImageListener {
         }
     }
 
-    /** A partition, identified by topic ID. */
-    record Place(TopicId topic, int partition) {}
 
     public OpenLinks(
             Vertx vertx,
@@ -172,7 +172,7 @@ public final class OpenLinks implements ImageListener {
                     OpenLink known = open == null ? open(link) : open;
                     return new OpenLink(link, known.source(), known.trouble(), known.partitions(), known.health());
                 }));
-        Map<String, Map<Place, HostedPartition>> wanted = new HashMap<>();
+        Map<String, Map<PartitionId, HostedPartition>> wanted = new HashMap<>();
         image.mirrors().topics().forEach((id, mirror) -> {
             if (mirror.follows()) {
                 image.topic(id)
@@ -182,11 +182,11 @@ public final class OpenLinks implements ImageListener {
                                         .find(id, partition.partition())
                                         .ifPresent(
                                                 hosted -> wanted.computeIfAbsent(mirror.link(), link -> new HashMap<>())
-                                                        .put(new Place(id, partition.partition()), hosted))));
+                                                        .put(new PartitionId(id, partition.partition()), hosted))));
             }
         });
         links.forEach((name, open) -> {
-            Map<Place, HostedPartition> led = wanted.getOrDefault(name, Map.of());
+            Map<PartitionId, HostedPartition> led = wanted.getOrDefault(name, Map.of());
             open.source()
                     .ifPresent(source -> source.limit(
                             open.link().options().paused(), throttleShare(image, open.link(), led.size())));
@@ -225,7 +225,7 @@ public final class OpenLinks implements ImageListener {
         }
     }
 
-    private void follow(OpenLink open, Map<Place, HostedPartition> wanted) {
+    private void follow(OpenLink open, Map<PartitionId, HostedPartition> wanted) {
         if (open.source().isEmpty()) {
             return;
         }

@@ -1,5 +1,7 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Clock;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
@@ -179,7 +181,7 @@ final class RecordVerifier {
 
     private static Optional<MirroredPartition> mirrored(OpenLink open, HostedPartition hosted) {
         return Optional.ofNullable(open.partitions()
-                .get(new OpenLinks.Place(
+                .get(new PartitionId(
                         hosted.topicId(), hosted.topicPartition().partition())));
     }
 }

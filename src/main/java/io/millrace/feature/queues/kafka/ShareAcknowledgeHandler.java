@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.kafka;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -9,7 +11,6 @@ import io.millrace.metadata.ClusterView;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.feature.queues.partition.ShareRequest;
 import io.millrace.feature.queues.partition.ShareService;
@@ -49,7 +50,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
             return Future.succeededFuture(refused(new OperationError(
                     OperationError.Reason.INVALID_REQUEST, "The group ID and the member ID must not be empty.")));
         }
-        Map<SharePartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
+        Map<PartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
         ShareRequest command = command(context, request, answers);
         return shares.acknowledge(command).map(outcome -> {
             if (outcome instanceof Outcome.Refused<ShareReply> refused) {
@@ -64,11 +65,11 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     private static ShareRequest command(
             RequestContext context,
             ShareAcknowledgeRequestData request,
-            Map<SharePartitionId, Optional<OperationError>> malformed) {
-        Map<SharePartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
+            Map<PartitionId, Optional<OperationError>> malformed) {
+        Map<PartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
         for (AcknowledgeTopic topic : request.topics()) {
             for (AcknowledgePartition partition : topic.partitions()) {
-                SharePartitionId place = new SharePartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                PartitionId place = new PartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
                 AcknowledgementBatches batches =
                         new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
                 partition
@@ -101,7 +102,7 @@ final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledgeReques
     }
 
     private ShareAcknowledgeResponseData answer(
-            RequestContext context, int lockMs, Map<SharePartitionId, Optional<OperationError>> answers) {
+            RequestContext context, int lockMs, Map<PartitionId, Optional<OperationError>> answers) {
         ShareAcknowledgeResponseData response = new ShareAcknowledgeResponseData().setAcquisitionLockTimeoutMs(lockMs);
         CurrentLeaders leaders = new CurrentLeaders(cluster.newestImage(), context);
         answers.forEach((place, refusal) -> {

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.kafka;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.kafka.api.ApiHandler;
 import io.millrace.kafka.api.ErrorCodes;
 import io.millrace.kafka.api.RequestContext;
@@ -12,7 +14,6 @@ import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.kafka.protocol.SliceRecords;
 import io.millrace.feature.queues.partition.ShareFetchParams;
 import io.millrace.feature.queues.partition.ShareFetchResult;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.millrace.feature.queues.partition.ShareReply;
 import io.millrace.feature.queues.partition.ShareRequest;
 import io.millrace.feature.queues.partition.ShareService;
@@ -61,7 +62,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
             return Future.succeededFuture(
                     refused(new OperationError(OperationError.Reason.INVALID_REQUEST, wrong.get())));
         }
-        Map<SharePartitionId, Optional<OperationError>> malformed = new LinkedHashMap<>();
+        Map<PartitionId, Optional<OperationError>> malformed = new LinkedHashMap<>();
         ShareRequest command = command(context, request, malformed);
         ShareFetchParams wishes = request.isRenewAck()
                 ? ShareFetchParams.NOTHING
@@ -84,7 +85,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
             ShareReply reply = ((Outcome.Done<ShareReply>) outcome).value();
             malformed.putAll(reply.acknowledged());
             // A session's first response lists every requested partition, as in Kafka.
-            List<SharePartitionId> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();
+            List<PartitionId> named = command.sessionEpoch() == ShareRequest.INITIAL ? command.added() : List.of();
             return answer(context, reply, malformed, named);
         });
     }
@@ -110,12 +111,12 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
     private static ShareRequest command(
             RequestContext context,
             ShareFetchRequestData request,
-            Map<SharePartitionId, Optional<OperationError>> malformed) {
-        List<SharePartitionId> added = new ArrayList<>();
-        Map<SharePartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
+            Map<PartitionId, Optional<OperationError>> malformed) {
+        List<PartitionId> added = new ArrayList<>();
+        Map<PartitionId, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
         for (FetchTopic topic : request.topics()) {
             for (FetchPartition partition : topic.partitions()) {
-                SharePartitionId place = new SharePartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
+                PartitionId place = new PartitionId(TopicIds.of(topic.topicId()), partition.partitionIndex());
                 added.add(place);
                 AcknowledgementBatches batches =
                         new AcknowledgementBatches(context.apiVersion() >= RENEW_SINCE, request.isRenewAck());
@@ -132,9 +133,9 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
                 }
             }
         }
-        List<SharePartitionId> forgotten = request.forgottenTopicsData().stream()
+        List<PartitionId> forgotten = request.forgottenTopicsData().stream()
                 .flatMap(topic -> topic.partitions().stream()
-                        .map(partition -> new SharePartitionId(TopicIds.of(topic.topicId()), partition)))
+                        .map(partition -> new PartitionId(TopicIds.of(topic.topicId()), partition)))
                 .toList();
         return new ShareRequest(
                 request.groupId(),
@@ -157,9 +158,9 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
     private ShareFetchResponseData answer(
             RequestContext context,
             ShareReply reply,
-            Map<SharePartitionId, Optional<OperationError>> acknowledged,
-            List<SharePartitionId> named) {
-        Map<SharePartitionId, PartitionData> partitions = new LinkedHashMap<>();
+            Map<PartitionId, Optional<OperationError>> acknowledged,
+            List<PartitionId> named) {
+        Map<PartitionId, PartitionData> partitions = new LinkedHashMap<>();
         reply.records().forEach(records -> partitions.put(records.place(), partition(records)));
         named.forEach(place -> partitions.computeIfAbsent(place, ShareFetchHandler::nothing));
         acknowledged.forEach((place, refusal) -> {
@@ -196,7 +197,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData, Share
         return response;
     }
 
-    private static PartitionData nothing(SharePartitionId place) {
+    private static PartitionData nothing(PartitionId place) {
         return new PartitionData().setPartitionIndex(place.partition()).setRecords(MemoryRecords.EMPTY);
     }
 

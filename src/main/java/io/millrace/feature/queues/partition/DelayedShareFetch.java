@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Outcome;
 import io.millrace.partition.service.FetchCommand;
 import io.millrace.partition.service.FetchCommand.PartitionRead;
@@ -22,7 +24,7 @@ final class DelayedShareFetch {
     private final HostedShareGroup host;
     private final String memberId;
     private final ShareReadAuthorizer right;
-    private final List<SharePartitionId> places;
+    private final List<PartitionId> places;
     private final ShareFetchParams wishes;
     private final Promise<List<ShareFetchResult>> promise = Promise.promise();
     private final List<ShareFetchResult> found = new ArrayList<>();
@@ -44,7 +46,7 @@ final class DelayedShareFetch {
             HostedShareGroup host,
             String memberId,
             ShareReadAuthorizer right,
-            List<SharePartitionId> places,
+            List<PartitionId> places,
             ShareFetchParams wishes) {
         this.host = host;
         this.memberId = memberId;
@@ -67,7 +69,7 @@ final class DelayedShareFetch {
         return promise.future();
     }
 
-    private boolean mayRead(SharePartitionId place) {
+    private boolean mayRead(PartitionId place) {
         return right.complaint(place).isEmpty();
     }
 
@@ -146,7 +148,7 @@ final class DelayedShareFetch {
                 wishes.exact());
     }
 
-    private Future<Optional<ShareFetchResult>> take(SharePartitionId place) {
+    private Future<Optional<ShareFetchResult>> take(PartitionId place) {
         if (!mayRead(place)) {
             return Future.succeededFuture(Optional.empty());
         }
@@ -188,7 +190,7 @@ final class DelayedShareFetch {
      */
     private List<ShareFetchResult> answer() {
         List<ShareFetchResult> answer = new ArrayList<>(found);
-        Set<SharePartitionId> told = found.stream().map(ShareFetchResult::place).collect(Collectors.toSet());
+        Set<PartitionId> told = found.stream().map(ShareFetchResult::place).collect(Collectors.toSet());
         refused().stream().filter(refusal -> !told.contains(refusal.place())).forEach(answer::add);
         return answer;
     }
@@ -206,7 +208,7 @@ final class DelayedShareFetch {
             return;
         }
         List<PartitionRead> reads = new ArrayList<>();
-        for (SharePartitionId place : places) {
+        for (PartitionId place : places) {
             if (mayRead(place)
                     && host.find(place) instanceof Outcome.Done<Optional<HostedSharePartition>> done
                     && done.value().isPresent()) {

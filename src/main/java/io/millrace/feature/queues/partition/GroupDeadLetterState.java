@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.text.Amounts;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.coordinator.HeapSizes;
@@ -19,7 +21,7 @@ final class GroupDeadLetterState {
     private final String groupId;
     private final ShareServices services;
     private final DeadLetterRateLimiter brake = new DeadLetterRateLimiter();
-    private final Set<SharePartitionId> waiting = new HashSet<>();
+    private final Set<PartitionId> waiting = new HashSet<>();
     private boolean flooded;
 
     /** Human-readable client names by member ID, including members that have left. */
@@ -98,13 +100,13 @@ final class GroupDeadLetterState {
     }
 
     /** Raises the alert that a partition's DLQ writes are failing. */
-    void stuck(SharePartitionId place, String message) {
+    void stuck(PartitionId place, String message) {
         waiting.add(place);
         services.alerts().raise(Kind.DEAD_LETTERS, groupId, message);
     }
 
     /** Records that a partition's DLQ writes succeed again, or that this broker no longer leads it. */
-    void flowing(SharePartitionId place) {
+    void flowing(PartitionId place) {
         if (waiting.remove(place) && waiting.isEmpty()) {
             services.alerts().clear(Kind.DEAD_LETTERS, groupId);
         }

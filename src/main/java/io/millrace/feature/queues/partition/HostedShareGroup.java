@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -145,17 +147,17 @@ final class HostedShareGroup {
     }
 
     /** See {@link SharePartitions#find}. */
-    Outcome<Optional<HostedSharePartition>> find(SharePartitionId place) {
+    Outcome<Optional<HostedSharePartition>> find(PartitionId place) {
         return partitions.find(place);
     }
 
     /** See {@link SharePartitions#loaded}. */
-    Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place) {
+    Future<Outcome<HostedSharePartition>> loaded(PartitionId place) {
         return partitions.loaded(place);
     }
 
     /** Releases the partition's acquired records from all members. Delivery counts are kept. */
-    long releaseAll(SharePartitionId place) {
+    long releaseAll(PartitionId place) {
         long released = partitions.served().stream()
                 .filter(share -> share.place().equals(place))
                 .mapToLong(HostedSharePartition::releaseAll)
@@ -181,9 +183,9 @@ final class HostedShareGroup {
     }
 
     /** Applies a member's acknowledgements to each partition. */
-    Future<Map<SharePartitionId, Optional<OperationError>>> acknowledge(
-            String memberId, ShareReadAuthorizer right, Map<SharePartitionId, List<Acknowledgement>> acknowledgements) {
-        Map<SharePartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
+    Future<Map<PartitionId, Optional<OperationError>>> acknowledge(
+            String memberId, ShareReadAuthorizer right, Map<PartitionId, List<Acknowledgement>> acknowledgements) {
+        Map<PartitionId, Optional<OperationError>> answers = new LinkedHashMap<>();
         List<Future<?>> all = new ArrayList<>();
         acknowledgements.forEach((place, said) -> {
             Optional<OperationError> complaint = right.complaint(place);

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -42,7 +44,7 @@ final class HostedSharePartition {
     private static final int LEAST_READ_BYTES = 256 << 10;
     private static final long UNREADABLE_MS = 500;
 
-    private final SharePartitionId place;
+    private final PartitionId place;
     private final String topic;
     private final SharePartition partition;
     private final ShareStateWriter writes;
@@ -55,7 +57,7 @@ final class HostedSharePartition {
 
     HostedSharePartition(
             HostedShareGroup host,
-            SharePartitionId place,
+            PartitionId place,
             String topic,
             SharePartition partition,
             ShareStateWriter writes) {
@@ -68,7 +70,7 @@ final class HostedSharePartition {
         this.letters = new ShareDeadLetterWriter(host, this, partition, writes);
     }
 
-    SharePartitionId place() {
+    PartitionId place() {
         return place;
     }
 

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +16,8 @@ public record SessionlessShareRequest(
         String groupId,
         String memberId,
         String client,
-        List<SharePartitionId> places,
-        Map<SharePartitionId, List<Acknowledgement>> acknowledgements) {
+        List<PartitionId> places,
+        Map<PartitionId, List<Acknowledgement>> acknowledgements) {
     public SessionlessShareRequest {
         places = List.copyOf(places);
         acknowledgements = Map.copyOf(acknowledgements);

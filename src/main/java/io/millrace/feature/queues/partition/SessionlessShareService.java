@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Outcome;
 import io.vertx.core.Future;
 import java.util.List;
@@ -17,14 +19,14 @@ public interface SessionlessShareService {
      * @param times the number of redrives, including this one
      * @return the log start offset; earlier records are deleted and cannot be redriven in place
      */
-    Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times);
+    Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times);
 
     /**
      * Makes a partition's acquired records and those in backoff available immediately.
      *
      * @return the number of released records; 0 if another broker leads the partition
      */
-    Future<Long> releaseAll(String groupId, SharePartitionId place);
+    Future<Long> releaseAll(String groupId, PartitionId place);
 
     /** Returns the status of the group's active partitions on this broker. */
     Future<List<SharePartitionStatus>> report(String groupId);

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
 import io.millrace.log.record.RecordSlice;
@@ -13,8 +15,8 @@ import java.util.Optional;
  * @param records whole batches, which may include records that were not acquired
  */
 public record ShareFetchResult(
-        SharePartitionId place, Optional<OperationError> refusal, RecordSlice records, List<AcquiredRun> acquired) {
-    static ShareFetchResult refused(SharePartitionId place, OperationError operationError) {
+        PartitionId place, Optional<OperationError> refusal, RecordSlice records, List<AcquiredRun> acquired) {
+    static ShareFetchResult refused(PartitionId place, OperationError operationError) {
         return new ShareFetchResult(place, Optional.of(operationError), RecordSlice.EMPTY, List.of());
     }
 

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.coordinator.CoordinatorHeap.Growth;
@@ -50,7 +52,7 @@ final class ShareGroupHeapAccount {
     /** Rejects a request that opens a session, or adds partitions to one, if that needs more heap than is left. */
     Optional<OperationError> admit(ShareRequest request, Optional<ShareSession> session, SharePartitions partitions) {
         long bytes = session.isPresent() ? 0 : SESSION_BYTES + HeapSizes.of(request.client());
-        for (SharePartitionId place : request.added()) {
+        for (PartitionId place : request.added()) {
             bytes += session.isPresent() && session.get().contains(place) ? 0 : PARTITION_IN_SESSION_BYTES;
             bytes += partitions.contains(place) ? 0 : PARTITION_BYTES;
         }

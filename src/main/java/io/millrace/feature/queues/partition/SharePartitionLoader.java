@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
@@ -31,7 +33,7 @@ final class SharePartitionLoader {
 
     SharePartitionLoader(
             HostedShareGroup host,
-            SharePartitionId place,
+            PartitionId place,
             String topic,
             PartitionRegistration registration,
             Consumer<OperationError> onLost) {
@@ -101,7 +103,7 @@ final class SharePartitionLoader {
 
     private HostedSharePartition host(SharePartition partition, ShareStateWriter writes) {
         return new HostedSharePartition(
-                host, new SharePartitionId(key.topicId(), key.partition()), topic, partition, writes);
+                host, new PartitionId(key.topicId(), key.partition()), topic, partition, writes);
     }
 
     private ShareStateWriter writes(ShareState state, SharePartition partition) {

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.queues.coordinator.SharePartitionStats;
 import java.util.Map;
 
@@ -10,4 +12,4 @@ import java.util.Map;
  * @param clients the client names of the members that hold records, by member ID
  */
 public record SharePartitionStatus(
-        SharePartitionId place, SharePartitionStats census, long lockLeftMs, Map<String, String> clients) {}
+        PartitionId place, SharePartitionStats census, long lockLeftMs, Map<String, String> clients) {}

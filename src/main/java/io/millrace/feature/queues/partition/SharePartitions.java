@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
@@ -28,7 +30,7 @@ final class SharePartitions {
 
     private final HostedShareGroup host;
     private final ShareServices services;
-    private final Map<SharePartitionId, Slot> slots = new HashMap<>();
+    private final Map<PartitionId, Slot> slots = new HashMap<>();
 
     /** A partition that is being loaded, or is served. */
     private static final class Slot {
@@ -50,7 +52,7 @@ final class SharePartitions {
         return slots.size();
     }
 
-    boolean contains(SharePartitionId place) {
+    boolean contains(PartitionId place) {
         return slots.containsKey(place);
     }
 
@@ -69,11 +71,11 @@ final class SharePartitions {
      * Returns the partition if this broker leads it and has loaded its state. The result is empty during the load,
      * after which waiting fetches are retried.
      */
-    Outcome<Optional<HostedSharePartition>> find(SharePartitionId place) {
+    Outcome<Optional<HostedSharePartition>> find(PartitionId place) {
         Optional<TopicRegistration> topic = services.cluster().image().topic(place.topicId());
         if (topic.isEmpty()) {
             drop(place, new OperationError(Reason.UNKNOWN_TOPIC_ID, "The topic was deleted."));
-            return new Outcome.Refused<>(place.unknown());
+            return new Outcome.Refused<>(ShareErrors.unknownTopic(place));
         }
         if (place.partition() < 0
                 || place.partition() >= topic.get().partitions().size()) {
@@ -104,11 +106,11 @@ final class SharePartitions {
     }
 
     /** Like {@link #find}, but waits for the load. Returns an error on timeout. */
-    Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place) {
+    Future<Outcome<HostedSharePartition>> loaded(PartitionId place) {
         return loaded(place, services.clock().monotonicMs() + LOAD_PATIENCE_MS);
     }
 
-    private Future<Outcome<HostedSharePartition>> loaded(SharePartitionId place, long deadlineMs) {
+    private Future<Outcome<HostedSharePartition>> loaded(PartitionId place, long deadlineMs) {
         Outcome<Optional<HostedSharePartition>> found = find(place);
         if (found instanceof Outcome.Refused<Optional<HostedSharePartition>> refused) {
             return Future.succeededFuture(new Outcome.Refused<>(refused.refusal()));
@@ -128,7 +130,7 @@ final class SharePartitions {
                 .compose(later -> loaded(place, deadlineMs));
     }
 
-    private Slot load(SharePartitionId place, String topic, PartitionRegistration registration) {
+    private Slot load(PartitionId place, String topic, PartitionRegistration registration) {
         Slot slot = new Slot(registration.leaderEpoch());
         slots.put(place, slot);
         new SharePartitionLoader(host, place, topic, registration, lost -> {
@@ -172,14 +174,14 @@ final class SharePartitions {
     }
 
     /** Schedules another load. Until then the partition delivers no records. */
-    private void retryLater(SharePartitionId place, Slot slot) {
+    private void retryLater(PartitionId place, Slot slot) {
         services.vertx().setTimer(RETRY_LOAD_MS, due -> {
             slots.remove(place, slot);
             host.wake();
         });
     }
 
-    private void drop(SharePartitionId place, OperationError why) {
+    private void drop(PartitionId place, OperationError why) {
         Slot slot = slots.remove(place);
         if (slot != null && slot.share != null) {
             slot.share.abandon(why);

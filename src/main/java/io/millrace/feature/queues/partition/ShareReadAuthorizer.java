@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError;
@@ -21,7 +23,7 @@ interface ShareReadAuthorizer {
     ShareReadAuthorizer ASKED_BEFORE = place -> Optional.empty();
 
     /** Returns the authorization error, or empty if the read is allowed. Unknown topics are reported elsewhere. */
-    Optional<OperationError> complaint(SharePartitionId place);
+    Optional<OperationError> complaint(PartitionId place);
 
     /**
      * Returns an authorizer that checks the caller against the current ACLs. Without DESCRIBE permission, the topic is
@@ -41,7 +43,7 @@ interface ShareReadAuthorizer {
                                     ? new OperationError(
                                             Reason.TOPIC_NOT_ALLOWED,
                                             caller.principal() + " is not authorized to READ topic " + topic + ".")
-                                    : place.unknown());
+                                    : ShareErrors.unknownTopic(place));
                 });
     }
 }

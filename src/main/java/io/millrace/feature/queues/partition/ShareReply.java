@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import java.util.List;
 import java.util.Map;
@@ -12,4 +14,4 @@ import java.util.Optional;
  * @param acknowledged the acknowledgement error of each partition; empty if its acknowledgements were persisted
  */
 public record ShareReply(
-        int lockMs, Map<SharePartitionId, Optional<OperationError>> acknowledged, List<ShareFetchResult> records) {}
+        int lockMs, Map<PartitionId, Optional<OperationError>> acknowledged, List<ShareFetchResult> records) {}

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.security.access.Caller;
 import java.util.List;
@@ -22,9 +24,9 @@ public record ShareRequest(
         String client,
         String connection,
         int sessionEpoch,
-        List<SharePartitionId> added,
-        List<SharePartitionId> forgotten,
-        Map<SharePartitionId, List<Acknowledgement>> acknowledgements) {
+        List<PartitionId> added,
+        List<PartitionId> forgotten,
+        Map<PartitionId, List<Acknowledgement>> acknowledgements) {
     /** The epoch that opens a session. */
     public static final int INITIAL = 0;
 

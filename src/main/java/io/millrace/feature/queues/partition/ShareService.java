@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Outcome;
 import io.millrace.common.config.ShareConfig;
 import io.millrace.coordinator.runtime.ShardHash;
@@ -82,7 +84,7 @@ public final class ShareService implements SessionlessShareService {
     }
 
     @Override
-    public Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+    public Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
         Promise<Outcome<Long>> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(groupId);
         owner.context()
@@ -92,7 +94,7 @@ public final class ShareService implements SessionlessShareService {
     }
 
     @Override
-    public Future<Long> releaseAll(String groupId, SharePartitionId place) {
+    public Future<Long> releaseAll(String groupId, PartitionId place) {
         Promise<Long> reply = ((ContextInternal) vertx.getOrCreateContext()).promise();
         Owner owner = ownerOf(groupId);
         owner.context().runOnContext(ignored -> reply.complete(owner.verticle().releaseAll(groupId, place)));

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -11,7 +13,7 @@ import java.util.Set;
  * by the group's {@link HostedShareGroup}.
  */
 final class ShareSession {
-    private final Set<SharePartitionId> places = new LinkedHashSet<>();
+    private final Set<PartitionId> places = new LinkedHashSet<>();
     private final String connection;
     private int nextEpoch = 1;
 
@@ -40,8 +42,8 @@ final class ShareSession {
     }
 
     /** Returns the partitions, rotated on each request so that a busy partition cannot starve the others. */
-    List<SharePartitionId> inTurn() {
-        List<SharePartitionId> order = new ArrayList<>(places);
+    List<PartitionId> inTurn() {
+        List<PartitionId> order = new ArrayList<>(places);
         if (!order.isEmpty()) {
             Collections.rotate(order, -(nextEpoch % order.size()));
         }
@@ -52,7 +54,7 @@ final class ShareSession {
         return places.size();
     }
 
-    boolean contains(SharePartitionId place) {
+    boolean contains(PartitionId place) {
         return places.contains(place);
     }
 }

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.partition;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.OperationError.Reason;
 import io.millrace.common.Outcome;
@@ -59,11 +61,11 @@ final class ShareVerticle extends VerticleBase {
             return refuse(refusal.get(), wishes);
         }
         boolean last = request.sessionEpoch() == ShareRequest.FINAL;
-        List<SharePartitionId> places = last || !mayOpen
+        List<PartitionId> places = last || !mayOpen
                 ? List.of()
                 : host.session(request.memberId()).map(ShareSession::inTurn).orElse(List.of());
         ShareReadAuthorizer right = ShareReadAuthorizer.of(request.caller(), services.access(), services.cluster());
-        Future<Map<SharePartitionId, Optional<OperationError>>> acknowledged =
+        Future<Map<PartitionId, Optional<OperationError>>> acknowledged =
                 host.acknowledge(request.memberId(), right, request.acknowledgements());
         Future<List<ShareFetchResult>> fetched =
                 new DelayedShareFetch(host, request.memberId(), right, places, wishes).begin();
@@ -91,7 +93,7 @@ final class ShareVerticle extends VerticleBase {
                 .onComplete(done -> host.account());
     }
 
-    long releaseAll(String groupId, SharePartitionId place) {
+    long releaseAll(String groupId, PartitionId place) {
         HostedShareGroup host = hosts.get(groupId);
         return host == null ? 0 : host.releaseAll(place);
     }
@@ -102,7 +104,7 @@ final class ShareVerticle extends VerticleBase {
     }
 
     /** Makes completed records available to the group again. Returns the log start offset. */
-    Future<Outcome<Long>> reopen(String groupId, SharePartitionId place, List<Long> offsets, int times) {
+    Future<Outcome<Long>> reopen(String groupId, PartitionId place, List<Long> offsets, int times) {
         HostedShareGroup host = host(groupId);
         host.linger();
         return host.loaded(place)

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.backup;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.format.BackupIndex.Entry;
 import io.millrace.feature.tiering.format.ObjectNames;
@@ -30,7 +31,7 @@ public final class BackupCleanup {
     private long dueMs;
 
     /** Partitions whose topic was absent at the last check. The backup of the metadata may name a topic for a while after its deletion. */
-    private Set<TieredPartitionId> absentBefore = Set.of();
+    private Set<PartitionId> absentBefore = Set.of();
 
     /** Where the scan for per-partition backups continues; empty between two scans. */
     private Optional<String> scanToken = Optional.empty();
@@ -65,15 +66,15 @@ public final class BackupCleanup {
 
     private Future<Void> dropObsolete(
             Map<Integer, String> keys, Predicate<TopicId> topicExists, IntPredicate removedNode) {
-        Map<TieredPartitionId, Entry> retired = backups.ledger().retired();
+        Map<PartitionId, Entry> retired = backups.ledger().retired();
         List<Integer> removed = keys.keySet().stream().filter(removedNode::test).toList();
-        Set<TieredPartitionId> absent = absentBefore;
+        Set<PartitionId> absent = absentBefore;
         absentBefore = Set.of();
         if (retired.isEmpty() && removed.isEmpty()) {
             return Future.succeededFuture();
         }
-        Map<TieredPartitionId, Integer> newestEpochs = new HashMap<>();
-        Map<Integer, Map<TieredPartitionId, Entry>> ofRemoved = new HashMap<>();
+        Map<PartitionId, Integer> newestEpochs = new HashMap<>();
+        Map<Integer, Map<PartitionId, Entry>> ofRemoved = new HashMap<>();
         return Steps.forEach(
                         keys.entrySet(),
                         node -> NodeIndexes.read(tools.store(), node.getValue())
@@ -91,7 +92,7 @@ public final class BackupCleanup {
                                         ? Future.succeededFuture()
                                         : Future.failedFuture(failure)))
                 .compose(read -> {
-                    Predicate<Map.Entry<TieredPartitionId, Entry>> obsolete = entry -> (absent.contains(entry.getKey())
+                    Predicate<Map.Entry<PartitionId, Entry>> obsolete = entry -> (absent.contains(entry.getKey())
                                     && !topicExists.test(entry.getKey().topicId()))
                             || newestEpochs.getOrDefault(entry.getKey(), -1)
                                     > entry.getValue().leaderEpoch();
@@ -143,7 +144,7 @@ public final class BackupCleanup {
             return false;
         }
         return TopicId.parse(path[0])
-                .map(topic -> backups.publishedEntries().get(new TieredPartitionId(topic, Integer.parseInt(path[1]))))
+                .map(topic -> backups.publishedEntries().get(new PartitionId(topic, Integer.parseInt(path[1]))))
                 .filter(entry -> entry.leaderEpoch() >= ObjectNames.termOf(path[2]))
                 .isPresent();
     }

@@ -1,13 +1,14 @@
 package io.millrace.feature.tiering.backup;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.tiering.format.BackupBundle;
 import java.io.IOException;
 import java.util.Optional;
 
 /** The committed part of a log that this broker leads, as of the start of a backup round. */
 public interface BackupSource {
-    TieredPartitionId key();
+    PartitionId key();
 
     int leaderEpoch();
 

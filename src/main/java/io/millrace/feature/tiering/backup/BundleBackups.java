@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.backup;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.tiering.format.BackupBundle;
 import io.millrace.feature.tiering.format.BackupIndex;
 import io.millrace.feature.tiering.format.BackupIndex.Bundle;
@@ -67,9 +68,9 @@ public final class BundleBackups {
      * Backs up the new records of the logs. The result contains the logs that could not be read. Fails if the bucket is
      * unavailable.
      */
-    public Future<Map<TieredPartitionId, Exception>> round(List<? extends BackupSource> logs) {
+    public Future<Map<PartitionId, Exception>> round(List<? extends BackupSource> logs) {
         long startMs = tools.clock().monotonicMs();
-        Map<TieredPartitionId, Exception> failures = new HashMap<>();
+        Map<PartitionId, Exception> failures = new HashMap<>();
         publishedThisRound = false;
         return load().compose(done -> {
                     prepare(logs, startMs);
@@ -148,7 +149,7 @@ public final class BundleBackups {
         return ledger.nextOffset(source.key()) >= source.endOffset();
     }
 
-    private Future<Map<TieredPartitionId, Exception>> writeBundle(List<BackupSource> logs, long startMs) {
+    private Future<Map<PartitionId, Exception>> writeBundle(List<BackupSource> logs, long startMs) {
         List<Pending> pending = logs.stream()
                 .map(source -> new Pending(source, ledger.nextOffset(source.key())))
                 .toList();
@@ -234,7 +235,7 @@ public final class BundleBackups {
     }
 
     /** The entries that a restore would find now. */
-    Map<TieredPartitionId, BackupIndex.Entry> publishedEntries() {
+    Map<PartitionId, BackupIndex.Entry> publishedEntries() {
         return published.map(BackupIndex::entries).orElse(Map.of());
     }
 }

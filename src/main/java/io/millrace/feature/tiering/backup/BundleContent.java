@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.backup;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.tiering.format.BackupBundle;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * @param failures the logs that could not be read; they do not block the others
  */
 record BundleContent(
-        List<BackupBundle.Slice> slices, Map<BackupSource, Long> reached, Map<TieredPartitionId, Exception> failures) {
+        List<BackupBundle.Slice> slices, Map<BackupSource, Long> reached, Map<PartitionId, Exception> failures) {
     /** A bundle is full at this size; its last batch may exceed it. */
     static final int FULL_BYTES = 4 << 20;
 

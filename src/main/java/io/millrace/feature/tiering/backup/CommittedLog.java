@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.backup;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.waiting.PartitionSnapshot;
@@ -31,8 +32,8 @@ public record CommittedLog(HostedPartition hosted, int leaderEpoch, LogPosition 
     }
 
     @Override
-    public TieredPartitionId key() {
-        return new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+    public PartitionId key() {
+        return new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
     }
 
     @Override

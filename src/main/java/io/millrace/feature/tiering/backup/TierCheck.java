@@ -1,8 +1,9 @@
 package io.millrace.feature.tiering.backup;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectNames;
@@ -33,7 +34,7 @@ public final class TierCheck {
         Iterator<Integer> partitions =
                 IntStream.range(0, topic.partitions().size()).iterator();
         Supplier<Future<?>> checkNext = () -> {
-            TieredPartitionId key = new TieredPartitionId(topic.id(), partitions.next());
+            PartitionId key = new PartitionId(topic.id(), partitions.next());
             return image.tier(topic.id(), key.partition())
                     .map(mark -> missing(store, names.folder(key), mark))
                     .orElse(Future.succeededFuture(List.of()))

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.format;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +30,7 @@ public record BackupBundle(long sequence, List<Slice> slices) {
      * @param endOffset exclusive
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared, and too large to copy.
-    public record Slice(TieredPartitionId partition, long baseOffset, long endOffset, byte[] batches) {}
+    public record Slice(PartitionId partition, long baseOffset, long endOffset, byte[] batches) {}
 
     public byte[] toBytes() {
         return FramedBytes.write(MAGIC, VERSION, out -> {

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.format;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.TopicId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -22,7 +23,7 @@ import java.util.Map;
  *
  * @param bundles in the order of their sequence numbers
  */
-public record BackupIndex(List<Bundle> bundles, Map<TieredPartitionId, Entry> entries) {
+public record BackupIndex(List<Bundle> bundles, Map<PartitionId, Entry> entries) {
     public static final BackupIndex EMPTY = new BackupIndex(List.of(), Map.of());
 
     private static final String MAGIC = "MRTX";
@@ -71,7 +72,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TieredPartitionId, Entry> en
                 out.writeInt(bundle.sizeBytes());
             }
             out.writeInt(entries.size());
-            for (Map.Entry<TieredPartitionId, Entry> partition : entries.entrySet()) {
+            for (Map.Entry<PartitionId, Entry> partition : entries.entrySet()) {
                 Entry entry = partition.getValue();
                 writeKey(out, partition.getKey());
                 out.writeInt(entry.leaderEpoch());
@@ -90,7 +91,7 @@ public record BackupIndex(List<Bundle> bundles, Map<TieredPartitionId, Entry> en
             for (int left = in.readInt(); left > 0; left--) {
                 bundles.add(new Bundle(in.readLong(), in.readLong(), in.readInt()));
             }
-            Map<TieredPartitionId, Entry> entries = new HashMap<>();
+            Map<PartitionId, Entry> entries = new HashMap<>();
             for (int left = in.readInt(); left > 0; left--) {
                 entries.put(
                         readKey(in),
@@ -100,13 +101,13 @@ public record BackupIndex(List<Bundle> bundles, Map<TieredPartitionId, Entry> en
         });
     }
 
-    static void writeKey(DataOutputStream out, TieredPartitionId key) throws IOException {
+    static void writeKey(DataOutputStream out, PartitionId key) throws IOException {
         out.writeLong(key.topicId().mostSignificantBits());
         out.writeLong(key.topicId().leastSignificantBits());
         out.writeInt(key.partition());
     }
 
-    static TieredPartitionId readKey(DataInputStream in) throws IOException {
-        return new TieredPartitionId(new TopicId(in.readLong(), in.readLong()), in.readInt());
+    static PartitionId readKey(DataInputStream in) throws IOException {
+        return new PartitionId(new TopicId(in.readLong(), in.readLong()), in.readInt());
     }
 }

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.format;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.tiering.format.BackupIndex.Bundle;
 import io.millrace.feature.tiering.format.BackupIndex.Entry;
 import java.util.ArrayList;
@@ -23,9 +24,9 @@ import java.util.TreeMap;
  * dropped}. A bundle is retained while an entry or an unfinished copy covers it.
  */
 public final class BackupLedger {
-    private final Map<TieredPartitionId, Entry> entries;
+    private final Map<PartitionId, Entry> entries;
     private final NavigableMap<Long, Bundle> bundles = new TreeMap<>();
-    private final Map<TieredPartitionId, Copy> copies = new HashMap<>();
+    private final Map<PartitionId, Copy> copies = new HashMap<>();
 
     /** A backup that this process is writing. */
     private static final class Copy {
@@ -53,7 +54,7 @@ public final class BackupLedger {
      * compaction may have removed a tombstone that the backup lacks.
      */
     public void prepare(
-            TieredPartitionId key,
+            PartitionId key,
             int leaderEpoch,
             long startOffset,
             long endOffset,
@@ -71,12 +72,12 @@ public final class BackupLedger {
     }
 
     /** Stops the backups of all other partitions. Their entries are kept. */
-    public void continueOnly(Set<TieredPartitionId> wanted) {
+    public void continueOnly(Set<PartitionId> wanted) {
         copies.keySet().retainAll(wanted);
     }
 
     /** The first offset that the backup of a prepared partition lacks. */
-    public long nextOffset(TieredPartitionId key) {
+    public long nextOffset(PartitionId key) {
         return copy(key).nextOffset;
     }
 
@@ -90,7 +91,7 @@ public final class BackupLedger {
     }
 
     /** Records that the backup has everything before {@code offset}, of a log that ended at {@code endOffset} at {@code asOfMs}. */
-    public void advance(TieredPartitionId key, long offset, long endOffset, long asOfMs) {
+    public void advance(PartitionId key, long offset, long endOffset, long asOfMs) {
         Copy copy = copy(key);
         copy.nextOffset = offset;
         if (offset >= endOffset) {
@@ -102,13 +103,13 @@ public final class BackupLedger {
     }
 
     /** The entries of partitions that this broker does not back up now. */
-    public Map<TieredPartitionId, Entry> retired() {
-        Map<TieredPartitionId, Entry> retired = new HashMap<>(entries);
+    public Map<PartitionId, Entry> retired() {
+        Map<PartitionId, Entry> retired = new HashMap<>(entries);
         retired.keySet().removeAll(copies.keySet());
         return retired;
     }
 
-    public void drop(TieredPartitionId key) {
+    public void drop(PartitionId key) {
         entries.remove(key);
     }
 
@@ -136,7 +137,7 @@ public final class BackupLedger {
         return new BackupIndex(liveBundles(), entries);
     }
 
-    private Copy copy(TieredPartitionId key) {
+    private Copy copy(PartitionId key) {
         return Objects.requireNonNull(copies.get(key), "not prepared");
     }
 }

@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.format;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
  */
 public record ObjectNames(String prefix, String clusterId) {
     /** Returns the key prefix of a partition's segments and manifests. */
-    public String folder(TieredPartitionId partition) {
+    public String folder(PartitionId partition) {
         return tiers() + partition.topicId() + "/" + partition.partition() + "/";
     }
 
@@ -34,7 +35,7 @@ public record ObjectNames(String prefix, String clusterId) {
     }
 
     /** Returns the key prefix of a partition's log backup. */
-    public String backups(TieredPartitionId partition) {
+    public String backups(PartitionId partition) {
         return backups() + partition.topicId() + "/" + partition.partition() + "/";
     }
 

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.tiering.format.BackupBundle;
 import io.millrace.feature.tiering.format.BackupIndex;
 import io.millrace.feature.tiering.format.BackupIndex.Bundle;
@@ -24,7 +25,7 @@ final class NodeBundles {
     private final Set<Bundle> missing;
 
     /** For each entry that lacks a slice, the part before the first missing bundle. */
-    private final Map<TieredPartitionId, Entry> truncated = new HashMap<>();
+    private final Map<PartitionId, Entry> truncated = new HashMap<>();
 
     /** Receives the slices of a partition in order. */
     interface SliceReader {
@@ -46,12 +47,12 @@ final class NodeBundles {
 
     /** A missing bundle held nothing of a partition if the other bundles have all its bytes. */
     private void findTruncated() throws IOException {
-        Map<TieredPartitionId, Entry> affected = new HashMap<>(index.entries());
+        Map<PartitionId, Entry> affected = new HashMap<>(index.entries());
         affected.values().removeIf(entry -> firstMissing(entry).isEmpty());
         affected.forEach((key, entry) -> truncated.put(key, Entry.empty(entry.leaderEpoch())));
-        Map<TieredPartitionId, Long> foundBytes = new HashMap<>();
+        Map<PartitionId, Long> foundBytes = new HashMap<>();
         read(affected, (bundle, slice) -> {
-            TieredPartitionId key = slice.partition();
+            PartitionId key = slice.partition();
             foundBytes.merge(key, (long) slice.batches().length, Long::sum);
             if (bundle
                     < firstMissing(Objects.requireNonNull(affected.get(key)))
@@ -74,12 +75,12 @@ final class NodeBundles {
     }
 
     /** The backup of a partition as it was written. */
-    Optional<Backup> written(TieredPartitionId key) {
+    Optional<Backup> written(PartitionId key) {
         return Optional.ofNullable(index.entries().get(key)).map(entry -> new Backup.Bundled(nodeId, entry));
     }
 
     /** The part of a backup that can be read; reports the rest. */
-    Backup readable(TieredPartitionId key, Backup.Bundled backup, Consumer<String> losses) {
+    Backup readable(PartitionId key, Backup.Bundled backup, Consumer<String> losses) {
         Entry part = truncated.get(key);
         if (part == null) {
             return backup;
@@ -92,7 +93,7 @@ final class NodeBundles {
     }
 
     /** Reads each bundle once that the entries cover. */
-    void read(Map<TieredPartitionId, Entry> wanted, SliceReader reader) throws IOException {
+    void read(Map<PartitionId, Entry> wanted, SliceReader reader) throws IOException {
         for (Bundle bundle : index.bundles()) {
             long sequence = bundle.sequence();
             if (missing.contains(bundle) || wanted.values().stream().noneMatch(entry -> entry.covers(sequence))) {

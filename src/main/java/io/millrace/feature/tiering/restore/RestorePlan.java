@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.restore;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterState;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.common.TopicPartition;
 import java.util.ArrayList;
@@ -66,11 +67,11 @@ public record RestorePlan(
     }
 
     /** Returns {@link #ends} keyed by topic ID. */
-    Map<TieredPartitionId, Long> endsById() {
-        Map<TieredPartitionId, Long> byId = new HashMap<>();
+    Map<PartitionId, Long> endsById() {
+        Map<PartitionId, Long> byId = new HashMap<>();
         ends.forEach((partition, end) -> state.image()
                 .topic(partition.topic())
-                .ifPresent(topic -> byId.put(new TieredPartitionId(topic.id(), partition.partition()), end)));
+                .ifPresent(topic -> byId.put(new PartitionId(topic.id(), partition.partition()), end)));
         return byId;
     }
 

@@ -1,5 +1,7 @@
 package io.millrace.feature.tiering.restore;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.BrokerRegistration;
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterState;
@@ -11,7 +13,6 @@ import io.millrace.metadata.MetadataChange.ProducerIdsClaimed;
 import io.millrace.metadata.MetadataChange.TierChanged;
 import io.millrace.metadata.PartitionRegistration;
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.metadata.log.MetadataBackupCodec;
 import io.millrace.common.TopicId;
@@ -102,7 +103,7 @@ final class RestorePlanner {
                 .toList();
         for (TopicRegistration topic : topics) {
             for (PartitionRegistration partition : topic.partitions()) {
-                TieredPartitionId key = new TieredPartitionId(topic.id(), partition.partition());
+                PartitionId key = new PartitionId(topic.id(), partition.partition());
                 TopicPartition name = new TopicPartition(topic.name(), partition.partition());
                 Consumer<String> losses = line -> missing.add(name + ", " + line + ".");
                 String manifest = lists.getOrDefault(bucket.names().folder(key), "");
@@ -162,7 +163,7 @@ final class RestorePlanner {
      */
     private Optional<RemoteLogRange> tier(
             TopicRegistration topic,
-            TieredPartitionId key,
+            PartitionId key,
             String manifest,
             Optional<RemoteLogRange> known,
             Consumer<String> losses)

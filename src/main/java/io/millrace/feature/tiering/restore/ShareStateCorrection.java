@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.feature.queues.coordinator.RecordState;
 import io.millrace.feature.queues.coordinator.ShareEvent;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShareStateCorrection implements Correction {
     private final ShareEventCodec codec = new ShareEventCodec();
-    private final Map<TieredPartitionId, Long> ends;
+    private final Map<PartitionId, Long> ends;
     private final Map<ShareKey, Reach> shares = new TreeMap<>(Comparator.comparing(ShareKey::groupId)
             .thenComparing(key -> key.topicId().toString())
             .thenComparing(ShareKey::partition));
@@ -49,7 +50,7 @@ final class ShareStateCorrection implements Correction {
      *
      * @param ends the restored log end offsets of all partitions
      */
-    ShareStateCorrection(Map<TieredPartitionId, Long> ends) {
+    ShareStateCorrection(Map<PartitionId, Long> ends) {
         this.ends = ends;
     }
 
@@ -76,7 +77,7 @@ final class ShareStateCorrection implements Correction {
     @Override
     public void addTo(RecordBatchBuilder batch) {
         shares.forEach((key, reach) -> {
-            Long end = ends.get(new TieredPartitionId(key.topicId(), key.partition()));
+            Long end = ends.get(new PartitionId(key.topicId(), key.partition()));
             if (end != null && (reach.startOffset() > end || reach.last() >= end)) {
                 EncodedEvent record = codec.encode(backTo(end, key, reach));
                 batch.append(lastTimestampMs, record.key(), record.value());

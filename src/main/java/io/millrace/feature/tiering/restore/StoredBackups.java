@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.tiering.format.BackupIndex;
 import io.millrace.feature.tiering.format.LogBackup;
 import io.millrace.feature.tiering.format.LogBackup.Piece;
@@ -42,7 +43,7 @@ final class StoredBackups {
     }
 
     /** The newest backup of a partition, up to its first missing object; the offsets from there on are reported. */
-    Optional<Backup> newest(TieredPartitionId key, Consumer<String> losses) throws IOException {
+    Optional<Backup> newest(PartitionId key, Consumer<String> losses) throws IOException {
         List<Backup> candidates = new ArrayList<>();
         nodes.values().forEach(node -> node.written(key).ifPresent(candidates::add));
         pieces(key).ifPresent(candidates::add);
@@ -54,7 +55,7 @@ final class StoredBackups {
                         : readable((Backup.Pieces) backup, losses));
     }
 
-    private Optional<Backup> pieces(TieredPartitionId key) throws IOException {
+    private Optional<Backup> pieces(PartitionId key) throws IOException {
         String folder = bucket.names().backups(key);
         Optional<String> list =
                 pieceSizes.subMap(folder, true, folder + Character.MAX_VALUE, false).descendingKeySet().stream()
@@ -90,9 +91,9 @@ final class StoredBackups {
     }
 
     /** Writes the records of backups to their logs. */
-    void download(Map<TieredPartitionId, RestoredLog> logs) throws IOException {
-        Map<Integer, Map<TieredPartitionId, BackupIndex.Entry>> byNode = new TreeMap<>();
-        for (Map.Entry<TieredPartitionId, RestoredLog> log : logs.entrySet()) {
+    void download(Map<PartitionId, RestoredLog> logs) throws IOException {
+        Map<Integer, Map<PartitionId, BackupIndex.Entry>> byNode = new TreeMap<>();
+        for (Map.Entry<PartitionId, RestoredLog> log : logs.entrySet()) {
             Backup backup = log.getValue().backup();
             if (backup instanceof Backup.Bundled bundled) {
                 byNode.computeIfAbsent(bundled.nodeId(), first -> new HashMap<>())
@@ -101,7 +102,7 @@ final class StoredBackups {
                 download((Backup.Pieces) backup, log.getValue());
             }
         }
-        for (Map.Entry<Integer, Map<TieredPartitionId, BackupIndex.Entry>> wanted : byNode.entrySet()) {
+        for (Map.Entry<Integer, Map<PartitionId, BackupIndex.Entry>> wanted : byNode.entrySet()) {
             node(wanted.getKey())
                     .read(
                             wanted.getValue(),

@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.restore;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.log.MetadataBackupCodec;
 import io.millrace.common.Clock;
 import io.millrace.common.config.RemoteStoreConfig;
@@ -94,7 +95,7 @@ public final class StoredCluster implements AutoCloseable {
         RestoreDirectories directories = new RestoreDirectories(logDirs);
         directories.requireEmpty();
         directories.begin();
-        Map<TieredPartitionId, RestoredLog> logs = new HashMap<>();
+        Map<PartitionId, RestoredLog> logs = new HashMap<>();
         for (ReplicaPlan plan : restorePlan.logs()) {
             Path directory = directories.add(plan.partition(), plan.topicId());
             plan.backup().ifPresent(backup -> logs.put(key(plan), new RestoredLog(directory, backup)));
@@ -118,8 +119,8 @@ public final class StoredCluster implements AutoCloseable {
         return defects;
     }
 
-    private static TieredPartitionId key(ReplicaPlan plan) {
-        return new TieredPartitionId(plan.topicId(), plan.partition().partition());
+    private static PartitionId key(ReplicaPlan plan) {
+        return new PartitionId(plan.topicId(), plan.partition().partition());
     }
 
     @Override

@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.log.remote.CachedRemoteChunk;
 import io.millrace.log.remote.ChunkFiles;
@@ -57,7 +58,7 @@ final class ChunkLoader {
     private final BlockingPool files;
     private final ChunkFiles chunkFiles;
     private final Path directory;
-    private final Map<TieredPartitionId, OpenList> lists = new ConcurrentHashMap<>();
+    private final Map<PartitionId, OpenList> lists = new ConcurrentHashMap<>();
     private final Map<String, SegmentFooter> tails = new ConcurrentHashMap<>();
 
     /** In-flight loads, by name. */
@@ -103,7 +104,7 @@ final class ChunkLoader {
      * Returns the chunk that contains the offset if the manifest, footer and chunk are all cached. May be called from
      * any thread.
      */
-    Optional<Loaded> find(TieredPartitionId key, long offset) {
+    Optional<Loaded> find(PartitionId key, long offset) {
         OpenList list = lists.get(key);
         return Optional.ofNullable(list)
                 .flatMap(open -> open.manifest().at(offset))
@@ -119,7 +120,7 @@ final class ChunkLoader {
     }
 
     /** Loads the chunk that contains the offset. */
-    Future<Loaded> load(TieredPartitionId key, RemoteLogRange mark, long offset) {
+    Future<Loaded> load(PartitionId key, RemoteLogRange mark, long offset) {
         Optional<Loaded> here = find(key, offset);
         if (here.isPresent()) {
             return Future.succeededFuture(here.get());
@@ -136,7 +137,7 @@ final class ChunkLoader {
     }
 
     private UnreadableRecordsException damaged(
-            TieredPartitionId key,
+            PartitionId key,
             StoredSegment segment,
             SegmentFooter tail,
             SegmentFooter.Chunk chunk,
@@ -150,7 +151,7 @@ final class ChunkLoader {
     }
 
     /** Evicts the cached footer of an object that failed, so that the object is not assumed to be intact. */
-    private <T> Future<T> blame(TieredPartitionId key, StoredSegment segment, Throwable cause) {
+    private <T> Future<T> blame(PartitionId key, StoredSegment segment, Throwable cause) {
         if (StoreFailure.ofObject(cause)) {
             tails.remove(store.key(key, segment));
         }
@@ -161,7 +162,7 @@ final class ChunkLoader {
      * Checks that the object containing the offset exists and is complete. Fails with {@link UnreadableRecordsException}
      * otherwise.
      */
-    Future<Void> look(TieredPartitionId key, RemoteLogRange mark, long offset) {
+    Future<Void> look(PartitionId key, RemoteLogRange mark, long offset) {
         return segment(key, mark, offset)
                 .compose(segment -> store.ask(open -> open.read(store.key(key, segment), segment.sizeBytes() - 1, 1))
                         .recover(cause -> blame(key, segment, cause))
@@ -171,7 +172,7 @@ final class ChunkLoader {
     /**
      * Returns the base offset of the chunk after the one that contains the offset. Neither chunk needs to be cached.
      */
-    Future<Long> behind(TieredPartitionId key, RemoteLogRange mark, long offset) {
+    Future<Long> behind(PartitionId key, RemoteLogRange mark, long offset) {
         return segment(key, mark, offset)
                 .compose(segment -> tail(key, segment)
                         .map(tail -> tail.behind(Math.max(offset, segment.baseOffset()))
@@ -180,7 +181,7 @@ final class ChunkLoader {
     }
 
     /** Returns the remote segment that contains the offset. */
-    Future<StoredSegment> segment(TieredPartitionId key, RemoteLogRange mark, long offset) {
+    Future<StoredSegment> segment(PartitionId key, RemoteLogRange mark, long offset) {
         return list(key, mark)
                 .compose(list -> list.at(offset)
                         .map(Future::succeededFuture)
@@ -189,7 +190,7 @@ final class ChunkLoader {
     }
 
     /** Returns the manifest that the {@link RemoteLogRange} refers to. */
-    Future<Manifest> list(TieredPartitionId key, RemoteLogRange mark) {
+    Future<Manifest> list(PartitionId key, RemoteLogRange mark) {
         String name = ObjectNames.manifest(mark);
         OpenList open = lists.get(key);
         if (open != null && open.name().equals(name)) {
@@ -207,13 +208,13 @@ final class ChunkLoader {
     }
 
     /** Returns the footer that follows the records of a segment object. */
-    Future<SegmentFooter> tail(TieredPartitionId key, StoredSegment segment) {
+    Future<SegmentFooter> tail(PartitionId key, StoredSegment segment) {
         SegmentFooter known = tails.get(store.key(key, segment));
         return known == null ? readTail(key, segment) : Future.succeededFuture(known);
     }
 
     /** Reads the footer from remote storage, bypassing the cache. */
-    Future<SegmentFooter> readTail(TieredPartitionId key, StoredSegment segment) {
+    Future<SegmentFooter> readTail(PartitionId key, StoredSegment segment) {
         String object = store.key(key, segment);
         return once(
                 object,

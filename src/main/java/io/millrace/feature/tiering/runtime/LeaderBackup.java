@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.partition.HostedPartition;
 import io.millrace.feature.tiering.format.LogBackup;
 import io.millrace.feature.tiering.format.LogBackup.Piece;
@@ -34,7 +35,7 @@ final class LeaderBackup {
     private static final int MOST_SMALL = 100;
 
     private final HostedPartition hosted;
-    private final TieredPartitionId key;
+    private final PartitionId key;
     private final TieringContext tools;
 
     /** Objects of superseded manifests, waiting to be deleted. */
@@ -58,7 +59,7 @@ final class LeaderBackup {
     LeaderBackup(HostedPartition hosted, TieringContext tools) {
         this.hosted = hosted;
         this.key =
-                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+                new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
         this.tools = tools;
     }
 

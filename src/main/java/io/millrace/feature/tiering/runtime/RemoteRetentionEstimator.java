@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Clock;
 import io.millrace.common.RecordAmount;
@@ -72,8 +73,8 @@ public final class RemoteRetentionEstimator {
 
     private Future<Manifest> list(HostedPartition hosted, RemoteLogRange mark) {
         Promise<Manifest> read = Promise.promise();
-        TieredPartitionId key =
-                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+        PartitionId key =
+                new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
         control.runOnContext(ignored -> store.list(key, mark).onComplete(read));
         return read.future();
     }

@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.text.Amounts;
 import io.millrace.partition.HostedPartition;
 import io.millrace.partition.HostedPartitions;
@@ -106,7 +107,7 @@ final class RemoteSegmentVerifier {
         if (offset.isEmpty() || mark.isEmpty()) {
             return Future.succeededFuture();
         }
-        TieredPartitionId key = TieredReads.keyOf(hosted);
+        PartitionId key = TieredReads.keyOf(hosted);
         return loads.segment(key, mark.get(), offset.get())
                 .compose(segment -> loads.readTail(key, segment)
                         .recover(cause -> rewrite(hosted, segment, cause).compose(done -> loads.readTail(key, segment)))

@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.TimestampOffset;
 import io.millrace.partition.waiting.BlockingPool;
 import io.millrace.log.remote.CachedRemoteChunk;
@@ -18,7 +19,7 @@ record RemoteTimestampSearch(ChunkLoader loads, BlockingPool files) {
      * if any.
      */
     Future<Optional<TimestampOffset>> search(
-            TieredPartitionId key, RemoteLogRange mark, long timestampMs, long fromOffset) {
+            PartitionId key, RemoteLogRange mark, long timestampMs, long fromOffset) {
         return loads.list(key, mark).compose(list -> {
             Optional<StoredSegment> segment = list.since(timestampMs, fromOffset);
             if (segment.isEmpty()) {
@@ -41,7 +42,7 @@ record RemoteTimestampSearch(ChunkLoader loads, BlockingPool files) {
     }
 
     private Future<Optional<TimestampOffset>> searchBehind(
-            TieredPartitionId key, RemoteLogRange mark, long timestampMs, long inChunk) {
+            PartitionId key, RemoteLogRange mark, long timestampMs, long inChunk) {
         return loads.load(key, mark, inChunk)
                 .compose(loaded -> search(key, mark, timestampMs, loaded.chunk().endOffset()));
     }

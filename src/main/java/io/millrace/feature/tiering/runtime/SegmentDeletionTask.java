@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.common.Outcome;
 import io.millrace.partition.HostedPartition;
@@ -32,7 +33,7 @@ final class SegmentDeletionTask {
     private static final int FIRST_HUNT_PART = 24;
 
     private final HostedPartition hosted;
-    private final TieredPartitionId key;
+    private final PartitionId key;
     private final TieringContext tools;
 
     /** When each object was first seen as removed. Deletion is delayed so that in-flight reads can finish. */

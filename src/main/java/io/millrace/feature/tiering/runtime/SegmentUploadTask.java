@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.metadata.controller.TierProposal;
 import io.millrace.common.Outcome;
@@ -39,7 +40,7 @@ final class SegmentUploadTask {
     private static final int MOST_AT_ONCE = 8;
 
     private final HostedPartition hosted;
-    private final TieredPartitionId key;
+    private final PartitionId key;
     private final TieringContext tools;
     private final SegmentDeletionTask deletions;
 
@@ -58,7 +59,7 @@ final class SegmentUploadTask {
     SegmentUploadTask(HostedPartition hosted, TieringContext tools) {
         this.hosted = hosted;
         this.key =
-                new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+                new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
         this.tools = tools;
         this.deletions = new SegmentDeletionTask(hosted, tools);
     }

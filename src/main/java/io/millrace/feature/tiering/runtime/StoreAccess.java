@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.feature.tiering.format.Manifest;
 import io.millrace.feature.tiering.format.ObjectNames;
 import io.millrace.feature.tiering.format.StoredSegment;
@@ -95,12 +96,12 @@ final class StoreAccess implements StoreRequests {
         return names.get();
     }
 
-    String folder(TieredPartitionId partition) {
+    String folder(PartitionId partition) {
         return names.get().folder(partition);
     }
 
     /** Returns the key prefix of a compacted log's backup. */
-    String backups(TieredPartitionId partition) {
+    String backups(PartitionId partition) {
         return names.get().backups(partition);
     }
 
@@ -114,12 +115,12 @@ final class StoreAccess implements StoreRequests {
         return names.get().metadata();
     }
 
-    String key(TieredPartitionId partition, StoredSegment segment) {
+    String key(PartitionId partition, StoredSegment segment) {
         return folder(partition) + ObjectNames.segment(segment);
     }
 
     /** Reads the manifest that the {@link RemoteLogRange} refers to. */
-    Future<Manifest> list(TieredPartitionId partition, RemoteLogRange mark) {
+    Future<Manifest> list(PartitionId partition, RemoteLogRange mark) {
         String key = folder(partition) + ObjectNames.manifest(mark);
         return ask(open -> open.read(key, MAX_LIST_BYTES)).compose(bytes -> {
             try {

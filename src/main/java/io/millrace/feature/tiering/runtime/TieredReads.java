@@ -1,7 +1,8 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.Clock;
 import io.millrace.common.EmbeddedMessage;
@@ -60,9 +61,9 @@ public final class TieredReads {
     private final UnreadableRangeMonitor watch;
 
     /** The read-ahead state of each partition. */
-    private final Map<TieredPartitionId, Ahead> ahead = new ConcurrentHashMap<>();
+    private final Map<PartitionId, Ahead> ahead = new ConcurrentHashMap<>();
 
-    private final Map<TieredPartitionId, Failure> failures = new ConcurrentHashMap<>();
+    private final Map<PartitionId, Failure> failures = new ConcurrentHashMap<>();
 
     /**
      * The loads that readers are waiting for. Deduplicates them, because a fetch rechecks all its partitions whenever
@@ -72,7 +73,7 @@ public final class TieredReads {
 
     private final StallTracker<Wanted> waits;
 
-    private record Wanted(TieredPartitionId key, long offset) {}
+    private record Wanted(PartitionId key, long offset) {}
 
     private record Ahead(long nextOffset, int chunks) {}
 
@@ -131,7 +132,7 @@ public final class TieredReads {
      * I/O.
      */
     public Found read(HostedPartition hosted, RemoteLogRange mark, long offset, int maxBytes, boolean minOneBatch) {
-        TieredPartitionId key = keyOf(hosted);
+        PartitionId key = keyOf(hosted);
         Optional<ChunkLoader.Loaded> loaded = loads.find(key, offset);
         if (loaded.isEmpty()) {
             Optional<Hole> hole = unreadableRanges.at(hosted, offset);
@@ -160,7 +161,7 @@ public final class TieredReads {
 
     /** Prefetches for sequential readers with a growing window: one chunk, then two, then four. */
     private void readAhead(
-            HostedPartition hosted, RemoteLogRange mark, TieredPartitionId key, long offset, long chunkEnd) {
+            HostedPartition hosted, RemoteLogRange mark, PartitionId key, long offset, long chunkEnd) {
         Ahead before = ahead.get(key);
         if (before != null && before.nextOffset() == chunkEnd) {
             return; // Still in the same chunk.
@@ -185,7 +186,7 @@ public final class TieredReads {
     }
 
     private void load(HostedPartition hosted, RemoteLogRange mark, long offset) {
-        TieredPartitionId key = keyOf(hosted);
+        PartitionId key = keyOf(hosted);
         loads.load(key, mark, offset).onComplete(done -> {
             Wanted what = new Wanted(key, offset);
             waits.remove(what);
@@ -215,7 +216,7 @@ public final class TieredReads {
         }
     }
 
-    private void fail(HostedPartition hosted, TieredPartitionId key, long offset, Throwable cause) {
+    private void fail(HostedPartition hosted, PartitionId key, long offset, Throwable cause) {
         if (cause instanceof UnreadableRecordsException what) {
             watch.found(hosted, what);
             if (what.lasting()) {
@@ -283,7 +284,7 @@ public final class TieredReads {
         return answer.future();
     }
 
-    private Future<OptionalInt> epochOf(TieredPartitionId key, RemoteLogRange mark, long offset) {
+    private Future<OptionalInt> epochOf(PartitionId key, RemoteLogRange mark, long offset) {
         return loads.list(key, mark).compose(list -> {
             OptionalInt epoch = list.epochAt(offset, mark.lastEpoch());
             return epoch.isPresent()
@@ -321,7 +322,7 @@ public final class TieredReads {
         return answer.future();
     }
 
-    static TieredPartitionId keyOf(HostedPartition hosted) {
-        return new TieredPartitionId(hosted.topicId(), hosted.topicPartition().partition());
+    static PartitionId keyOf(HostedPartition hosted) {
+        return new PartitionId(hosted.topicId(), hosted.topicPartition().partition());
     }
 }

@@ -1,8 +1,9 @@
 package io.millrace.feature.tiering.runtime;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterImage;
 import io.millrace.metadata.ClusterView;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.metadata.controller.SoftDeleteDecisions;
 import io.millrace.metadata.controller.TierDecisions;
 import io.millrace.common.Outcome;
@@ -51,7 +52,7 @@ final class TieringScheduler {
     private final Set<SegmentUploadTask> underWay = new HashSet<>();
 
     /** When the prefix of each deleted partition was first found empty. */
-    private final Map<TieredPartitionId, Long> emptyMs = new HashMap<>();
+    private final Map<PartitionId, Long> emptyMs = new HashMap<>();
 
     private final Promise<Void> ended = Promise.promise();
     private boolean pumping;
@@ -206,9 +207,9 @@ final class TieringScheduler {
         Steps.guarded(() -> tools.metadata()
                         .submit(state ->
                                 SoftDeleteDecisions.sweep(state, tools.clock().nowMs(), tools.shelfMs())))
-                .compose(outcome -> outcome instanceof Outcome.Done<List<TieredPartitionId>> done
+                .compose(outcome -> outcome instanceof Outcome.Done<List<PartitionId>> done
                         ? sweep(done.value())
-                        : Future.failedFuture(((Outcome.Refused<List<TieredPartitionId>>) outcome)
+                        : Future.failedFuture(((Outcome.Refused<List<PartitionId>>) outcome)
                                 .refusal()
                                 .message()))
                 .onComplete(end -> {
@@ -222,12 +223,12 @@ final class TieringScheduler {
                 });
     }
 
-    private Future<Void> sweep(List<TieredPartitionId> over) {
-        List<TieredPartitionId> gone = over.stream().limit(MOST_SWEPT).toList();
+    private Future<Void> sweep(List<PartitionId> over) {
+        List<PartitionId> gone = over.stream().limit(MOST_SWEPT).toList();
         emptyMs.keySet().retainAll(new HashSet<>(gone));
-        List<TieredPartitionId> swept = new ArrayList<>();
+        List<PartitionId> swept = new ArrayList<>();
         Future<Void> done = Future.succeededFuture();
-        for (TieredPartitionId key : gone) {
+        for (PartitionId key : gone) {
             done = done.compose(before -> deleteAll(tools.store().folder(key), false))
                     .onSuccess(deleted -> {
                         if (isEmptyForGood(key, deleted)) {
@@ -243,7 +244,7 @@ final class TieringScheduler {
                         .mapEmpty());
     }
 
-    private boolean isEmptyForGood(TieredPartitionId key, boolean deleted) {
+    private boolean isEmptyForGood(PartitionId key, boolean deleted) {
         long nowMs = tools.clock().monotonicMs();
         long sinceMs = emptyMs.merge(key, nowMs, (before, now) -> deleted ? now : before);
         return !deleted && nowMs - sinceMs >= tools.deleteDelayMs();

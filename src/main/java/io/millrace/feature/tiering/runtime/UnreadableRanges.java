@@ -1,6 +1,7 @@
 package io.millrace.feature.tiering.runtime;
 
-import io.millrace.metadata.TieredPartitionId;
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.Clock;
 import io.millrace.partition.HostedPartition;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ final class UnreadableRanges {
     private static final int MOST_DOUBLED = 5;
 
     private final Clock clock;
-    private final Map<TieredPartitionId, NavigableMap<Long, Hole>> holes = new ConcurrentHashMap<>();
+    private final Map<PartitionId, NavigableMap<Long, Hole>> holes = new ConcurrentHashMap<>();
 
     /**
      * An unreadable offset range. Immutable.

@@ -1,5 +1,7 @@
 package io.millrace.feature.mirror.runtime;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.millrace.metadata.MirrorLink;
@@ -7,7 +9,6 @@ import io.millrace.metadata.NameFilter;
 import io.millrace.common.TopicId;
 import io.millrace.feature.mirror.runtime.MirrorHealthChecks.Finding;
 import io.millrace.feature.mirror.runtime.OpenLinks.OpenLink;
-import io.millrace.feature.mirror.runtime.OpenLinks.Place;
 import io.millrace.log.file.FileOpener;
 import io.millrace.testkit.HostedNode;
 import io.millrace.testkit.ManualClock;
@@ -38,7 +39,7 @@ class MirrorHealthChecksTest {
                 new MirroredPartition(node.directory.find(id, 0).orElseThrow(), node.vertx.getOrCreateContext(), clock);
         MirrorLink link = new MirrorLink("east", Map.of(), NameFilter.ALL, NameFilter.ALL, 0);
         OpenLink open = new OpenLink(
-                link, Optional.empty(), Optional.empty(), Map.of(new Place(id, 0), partition), new LinkHealth(clock));
+                link, Optional.empty(), Optional.empty(), Map.of(new PartitionId(id, 0), partition), new LinkHealth(clock));
         findings = new MirrorHealthChecks(() -> Map.of("east", open), BEHIND_MAX_MS);
     }
 

@@ -1,10 +1,11 @@
 package io.millrace.feature.tiering.format;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.millrace.metadata.RemoteLogRange;
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.AbortedTransaction;
 import io.millrace.common.TopicId;
 import io.millrace.feature.tiering.format.SegmentFooter.Chunk;
@@ -49,7 +50,7 @@ class StoreFormatsTest {
 
     @Test
     void bundlesAndIndexesKeepTheirBytes() throws Exception {
-        TieredPartitionId key = new TieredPartitionId(new TopicId(1, 2), 3);
+        PartitionId key = new PartitionId(new TopicId(1, 2), 3);
         String keyHex = "0000000000000001" + "0000000000000002" + "00000003";
         BackupBundle bundle = new BackupBundle(7, List.of(new BackupBundle.Slice(key, 10, 20, new byte[] {9})));
         BackupIndex index = new BackupIndex(

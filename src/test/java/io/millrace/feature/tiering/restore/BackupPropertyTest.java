@@ -1,8 +1,9 @@
 package io.millrace.feature.tiering.restore;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.Secret;
 import io.millrace.common.TopicId;
 import io.millrace.partition.waiting.BlockingPool;
@@ -113,7 +114,7 @@ class BackupPropertyTest {
             }
             if (step % 15 == 0) {
                 List<String> losses = new ArrayList<>();
-                Map<TieredPartitionId, byte[]> restored = restore(losses);
+                Map<PartitionId, byte[]> restored = restore(losses);
                 assertThat(losses).isEmpty();
                 for (Partition expected : partitions) {
                     byte[] found = restored.getOrDefault(expected.key, new byte[0]);
@@ -211,7 +212,7 @@ class BackupPropertyTest {
         memory.remove(lost);
 
         List<String> losses = new ArrayList<>();
-        Map<TieredPartitionId, byte[]> restored = restore(losses);
+        Map<PartitionId, byte[]> restored = restore(losses);
 
         assertThat(losses).singleElement().asString().contains("offsets 1 to 2", lost);
         assertThat(restored.get(partitions.get(0).key)).isEqualTo(first);
@@ -248,7 +249,7 @@ class BackupPropertyTest {
 
     private void create(int count) {
         IntStream.range(0, count)
-                .forEach(number -> partitions.add(new Partition(new TieredPartitionId(TOPIC, number))));
+                .forEach(number -> partitions.add(new Partition(new PartitionId(TOPIC, number))));
     }
 
     private void cleanUp(int node) {
@@ -271,15 +272,15 @@ class BackupPropertyTest {
 
     private void assertRestoresAll() throws IOException {
         List<String> losses = new ArrayList<>();
-        Map<TieredPartitionId, byte[]> restored = restore(losses);
+        Map<PartitionId, byte[]> restored = restore(losses);
         assertThat(losses).isEmpty();
         partitions.forEach(partition -> assertThat(restored.get(partition.key)).isEqualTo(partition.bytes()));
     }
 
-    private Map<TieredPartitionId, byte[]> restore(List<String> losses) throws IOException {
+    private Map<PartitionId, byte[]> restore(List<String> losses) throws IOException {
         StoredBackups backups = new StoredBackups(new Bucket(store, NAMES));
         Path root = home.resolve("restore-" + restores++);
-        Map<TieredPartitionId, RestoredLog> logs = new HashMap<>();
+        Map<PartitionId, RestoredLog> logs = new HashMap<>();
         for (Partition partition : partitions) {
             Path directory = Files.createDirectories(root.resolve("" + partition.key.partition()));
             backups.newest(partition.key, losses::add)
@@ -287,8 +288,8 @@ class BackupPropertyTest {
                     .ifPresent(backup -> logs.put(partition.key, new RestoredLog(directory, backup)));
         }
         backups.download(logs);
-        Map<TieredPartitionId, byte[]> restored = new HashMap<>();
-        for (Map.Entry<TieredPartitionId, RestoredLog> log : logs.entrySet()) {
+        Map<PartitionId, byte[]> restored = new HashMap<>();
+        for (Map.Entry<PartitionId, RestoredLog> log : logs.entrySet()) {
             assertThat(log.getValue().finish(Optional.empty())).isEmpty();
             Path segment = root.resolve(log.getKey().partition() + "/00000000000000000000.log");
             restored.put(log.getKey(), Files.readAllBytes(segment));
@@ -299,14 +300,14 @@ class BackupPropertyTest {
 
     /** A log with one record in each batch. */
     private final class Partition implements BackupSource {
-        private final TieredPartitionId key;
+        private final PartitionId key;
         private final List<byte[]> batches = new ArrayList<>();
         private int leader;
         private int epoch;
         private int confirmedBytes;
         private boolean unreadable;
 
-        Partition(TieredPartitionId key) {
+        Partition(PartitionId key) {
             this.key = key;
         }
 
@@ -332,7 +333,7 @@ class BackupPropertyTest {
         }
 
         @Override
-        public TieredPartitionId key() {
+        public PartitionId key() {
             return key;
         }
 

@@ -1,8 +1,9 @@
 package io.millrace.feature.tiering.restore;
 
+import io.millrace.common.PartitionId;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.millrace.metadata.TieredPartitionId;
 import io.millrace.common.TopicId;
 import io.millrace.coordinator.EncodedEvent;
 import io.millrace.feature.queues.coordinator.RecordState;
@@ -29,7 +30,7 @@ class ShareStateCorrectionTest {
     private static final ShareEventCodec CODEC = new ShareEventCodec();
 
     private final CorrectedLog log =
-            new CorrectedLog("states", new ShareStateCorrection(Map.of(new TieredPartitionId(ORDERS, 0), END)));
+            new CorrectedLog("states", new ShareStateCorrection(Map.of(new PartitionId(ORDERS, 0), END)));
 
     private static ShareKey key(String group) {
         return new ShareKey(group, ORDERS, 0);

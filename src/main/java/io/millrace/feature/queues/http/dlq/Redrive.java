@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.http.dlq;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.Outcome;
@@ -9,7 +11,6 @@ import io.millrace.http.cluster.RoutedShares;
 import io.millrace.http.records.IncomingRecord;
 import io.millrace.http.records.RecordProducer;
 import io.millrace.http.records.RecordProducer.Placed;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,8 +79,8 @@ final class Redrive {
             failures.add("Topic " + batch.source().topic() + " no longer exists.");
             return Future.succeededFuture();
         }
-        SharePartitionId place =
-                new SharePartitionId(topic.get().id(), batch.source().partition());
+        PartitionId place =
+                new PartitionId(topic.get().id(), batch.source().partition());
         List<Long> offsets = letters.stream()
                 .map(deadLetterRecord -> deadLetterRecord.says().offset())
                 .toList();

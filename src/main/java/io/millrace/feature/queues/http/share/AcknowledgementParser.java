@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
+import io.millrace.common.PartitionId;
+
 import static io.millrace.http.BodySchema.listOf;
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
@@ -17,7 +19,6 @@ import io.millrace.http.ProblemCode;
 import io.millrace.http.RequestRejectedException;
 import io.millrace.http.RoutePermission;
 import io.millrace.security.access.Operation;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ final class AcknowledgementParser {
 
     private AcknowledgementParser() {}
 
-    static Map<SharePartitionId, List<Acknowledgement>> read(
+    static Map<PartitionId, List<Acknowledgement>> read(
             JsonFields body, ClusterView cluster, CallerPermissions callerPermissions) {
         List<JsonFields> all = body.objects("acknowledgements");
         body.end();
@@ -50,16 +51,16 @@ final class AcknowledgementParser {
                     "Specify 1 to " + MAX_ACKNOWLEDGEMENTS + " acknowledgements, for example"
                             + " {\"acknowledgements\":[{\"topic\":\"orders\",\"partition\":0,\"offset\":7,\"type\":\"accept\"}]}.");
         }
-        Map<SharePartitionId, List<Acknowledgement>> said = new LinkedHashMap<>();
+        Map<PartitionId, List<Acknowledgement>> said = new LinkedHashMap<>();
         for (JsonFields one : all) {
             String topic = one.requiredText("topic");
             callerPermissions.require(RoutePermission.onTopic(
                     Operation.READ,
                     topic)); // Authorize first, so that the response does not reveal whether the topic exists.
             int partition = (int) one.requiredNumber("partition", 0, Integer.MAX_VALUE);
-            SharePartitionId place = cluster.image()
+            PartitionId place = cluster.image()
                     .topic(topic)
-                    .map(known -> new SharePartitionId(known.id(), partition))
+                    .map(known -> new PartitionId(known.id(), partition))
                     .orElseThrow(() -> new RequestRejectedException(
                             ProblemCode.TOPIC_NOT_FOUND, "Topic '" + topic + "' does not exist."));
             said.computeIfAbsent(place, unknown -> new ArrayList<>()).add(one(one));

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.feature.queues.coordinator.Acknowledgement;
 import io.millrace.feature.queues.coordinator.Acknowledgement.Verdict;
 import io.millrace.feature.queues.coordinator.AcquiredRun;
@@ -13,7 +15,6 @@ import io.millrace.http.records.FetchedRecordExtractor;
 import io.millrace.http.records.OutgoingRecord;
 import io.millrace.http.records.RecordArray;
 import io.millrace.feature.schemas.type.SchemaTag;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +31,8 @@ import java.util.Set;
 final class AcquiredRecordArray {
     private final RecordArray records;
     private final RecordFormatConverter reading;
-    private final Map<SharePartitionId, List<Acknowledgement>> unseen = new HashMap<>();
-    private final Map<SharePartitionId, List<Acknowledgement>> handedOver = new HashMap<>();
+    private final Map<PartitionId, List<Acknowledgement>> unseen = new HashMap<>();
+    private final Map<PartitionId, List<Acknowledgement>> handedOver = new HashMap<>();
     private Optional<RequestRejectedException> unreadable = Optional.empty();
 
     AcquiredRecordArray(EmbeddedFormat format, RecordFormatConverter reading) {
@@ -58,7 +59,7 @@ final class AcquiredRecordArray {
     }
 
     void add(String topic, VisitedPartition partition) {
-        SharePartitionId place = partition.place();
+        PartitionId place = partition.place();
         Map<Long, Integer> expected = new HashMap<>();
         for (AcquiredRun run : partition.acquired()) {
             for (long offset = run.first(); offset <= run.last(); offset++) {
@@ -80,7 +81,7 @@ final class AcquiredRecordArray {
      * A record that cannot be converted to this consumer's format is left to other members, which may use another
      * format.
      */
-    private void add(SharePartitionId place, OutgoingRecord record, int deliveries) {
+    private void add(PartitionId place, OutgoingRecord record, int deliveries) {
         try {
             records.add(reading.read(record), deliveries);
             noteHandedOver(handedOver.computeIfAbsent(place, known -> new ArrayList<>()), record.offset());
@@ -99,7 +100,7 @@ final class AcquiredRecordArray {
         ranges.add(new Acknowledgement(first, offset, Verdict.RELEASE, 0, ""));
     }
 
-    private void say(SharePartitionId place, long offset, Verdict verdict) {
+    private void say(PartitionId place, long offset, Verdict verdict) {
         unseen.computeIfAbsent(place, known -> new ArrayList<>()).add(new Acknowledgement(offset, offset, verdict));
     }
 
@@ -107,7 +108,7 @@ final class AcquiredRecordArray {
         return records.count();
     }
 
-    Map<SharePartitionId, List<Acknowledgement>> unseen() {
+    Map<PartitionId, List<Acknowledgement>> unseen() {
         return unseen;
     }
 
@@ -115,7 +116,7 @@ final class AcquiredRecordArray {
      * Returns the acknowledgements to send if the client does not receive the records. The deliveries still count, as
      * for Kafka clients.
      */
-    Map<SharePartitionId, List<Acknowledgement>> handedOver() {
+    Map<PartitionId, List<Acknowledgement>> handedOver() {
         return handedOver;
     }
 

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.common.OperationError;
 import io.millrace.common.Outcome;
 import io.millrace.feature.queues.coordinator.Acknowledgement;
@@ -19,7 +21,6 @@ import io.millrace.http.decoding.RecordFormatConverter;
 import io.millrace.feature.schemas.service.SchemaLookup;
 import io.millrace.feature.queues.partition.SessionlessShareRequest;
 import io.millrace.feature.queues.partition.ShareFetchParams;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -53,7 +54,7 @@ final class ShareConsumer {
     private final HttpMemory memory;
     private final PollSequencer pollSequencer;
     /** The partitions in which the group is known to have a start offset. */
-    private final Set<SharePartitionId> begun = new HashSet<>();
+    private final Set<PartitionId> begun = new HashSet<>();
 
     private boolean closed;
     /** The permissions of the last caller to poll, with which records are decoded. */
@@ -128,7 +129,7 @@ final class ShareConsumer {
                     return found;
                 });
         return pollSequencer.poll(exchange, clock, read, found -> {
-            Map<SharePartitionId, List<Acknowledgement>> handedOver = found.handedOver();
+            Map<PartitionId, List<Acknowledgement>> handedOver = found.handedOver();
             return () -> giveBack(handedOver);
         });
     }
@@ -138,7 +139,7 @@ final class ShareConsumer {
         pollSequencer.undelivered(exchange);
     }
 
-    private void giveBack(Map<SharePartitionId, List<Acknowledgement>> handedOver) {
+    private void giveBack(Map<PartitionId, List<Acknowledgement>> handedOver) {
         if (!handedOver.isEmpty()) {
             log.debug(
                     "Released the records that were not delivered to share consumer '{}' of group '{}'", name, groupId);
@@ -148,7 +149,7 @@ final class ShareConsumer {
 
     /** Partitions that the client may not read are left to other members. */
     private Future<AcquiredRecordArray> pollOn(CallerPermissions reader, int maxBytes, PollDeadline clock) {
-        List<SharePartitionId> places = membership.places().stream()
+        List<PartitionId> places = membership.places().stream()
                 .filter(place -> reader.mayRead(membership.topic(place)))
                 .toList();
         if (places.isEmpty()) {
@@ -205,13 +206,13 @@ final class ShareConsumer {
     }
 
     private Future<Visited> visit(
-            List<SharePartitionId> places, Map<SharePartitionId, List<Acknowledgement>> said, ShareFetchParams wishes) {
+            List<PartitionId> places, Map<PartitionId, List<Acknowledgement>> said, ShareFetchParams wishes) {
         return shares.visit(
                 new SessionlessShareRequest(groupId, membership.memberId(), name + "@http", places, said), wishes);
     }
 
     /** Applies the client's acknowledgements. Fails with a message for each partition where that was not possible. */
-    Future<Integer> acknowledge(CallerPermissions reader, Map<SharePartitionId, List<Acknowledgement>> said) {
+    Future<Integer> acknowledge(CallerPermissions reader, Map<PartitionId, List<Acknowledgement>> said) {
         return visit(List.of(), said, ShareFetchParams.NOTHING).map(visited -> {
             List<String> complaints = new ArrayList<>();
             visited.acknowledged()
@@ -246,10 +247,10 @@ final class ShareConsumer {
      * A group's start offset is set by its first fetch from a partition, so this fetches without waiting for a poll.
      */
     private Future<Void> beginInNew() {
-        List<SharePartitionId> places = membership.places();
+        List<PartitionId> places = membership.places();
         begun.retainAll(new HashSet<>(places));
         List<Future<?>> asked = new ArrayList<>();
-        for (SharePartitionId place : places) {
+        for (PartitionId place : places) {
             if (begun.add(place)) {
                 asked.add(shares.reopen(groupId, place, List.of(), 0).onComplete(answer -> {
                     if (answer.failed() || answer.result() instanceof Outcome.Refused<Long>) {

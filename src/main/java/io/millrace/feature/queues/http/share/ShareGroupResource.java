@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
+import io.millrace.common.PartitionId;
+
 import static io.millrace.http.BodySchema.number;
 import static io.millrace.http.BodySchema.object;
 import static io.millrace.http.BodySchema.text;
@@ -24,7 +26,6 @@ import io.millrace.security.access.Operation;
 import io.millrace.metadata.service.CoordinatorLookup;
 import io.millrace.feature.queues.partition.SessionlessShareService;
 import io.millrace.feature.queues.partition.ShareOffsets;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.millrace.feature.queues.partition.SharePartitionStatus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -115,7 +116,7 @@ public final class ShareGroupResource {
                 .map(released -> ApiReply.json(new JsonArray().add(new JsonObject().put("released", released))));
     }
 
-    private SharePartitionId place(ApiRequest request) {
+    private PartitionId place(ApiRequest request) {
         JsonFields body = request.json();
         String name = body.requiredText("topic");
         request.rights().require(RoutePermission.onTopic(Operation.READ, name));
@@ -126,7 +127,7 @@ public final class ShareGroupResource {
         int partition =
                 (int) body.requiredNumber("partition", 0, topic.partitions().size() - 1L);
         body.end();
-        return new SharePartitionId(topic.id(), partition);
+        return new PartitionId(topic.id(), partition);
     }
 
     private Future<ApiReply> here(ApiRequest request) {

@@ -1,5 +1,7 @@
 package io.millrace.feature.queues.http.share;
 
+import io.millrace.common.PartitionId;
+
 import io.millrace.metadata.ClusterView;
 import io.millrace.metadata.TopicRegistration;
 import io.millrace.common.OperationError.Reason;
@@ -9,7 +11,6 @@ import io.millrace.coordinator.group.event.ClientIdentity;
 import io.millrace.coordinator.group.event.TopicPartitions;
 import io.millrace.http.Problems;
 import io.millrace.coordinator.group.service.GroupService;
-import io.millrace.feature.queues.partition.SharePartitionId;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class ShareMembership {
     private final String memberId;
     private final ClientIdentity client;
     private List<String> topics = List.of();
-    private List<SharePartitionId> places = List.of();
+    private List<PartitionId> places = List.of();
     private int epoch = ShareGroupHeartbeat.JOINS;
     private boolean changed = true;
     private int intervalMs = 1_000;
@@ -48,13 +49,13 @@ final class ShareMembership {
     }
 
     /** Returns the assigned partitions of topics that still exist. */
-    List<SharePartitionId> places() {
+    List<PartitionId> places() {
         return places.stream()
                 .filter(place -> cluster.image().topic(place.topicId()).isPresent())
                 .toList();
     }
 
-    String topic(SharePartitionId place) {
+    String topic(PartitionId place) {
         return cluster.image()
                 .topic(place.topicId())
                 .map(TopicRegistration::name)
@@ -119,10 +120,10 @@ final class ShareMembership {
         Problems.valueOf(outcome);
     }
 
-    private static List<SharePartitionId> places(List<TopicPartitions> assigned) {
+    private static List<PartitionId> places(List<TopicPartitions> assigned) {
         return assigned.stream()
                 .flatMap(topic ->
-                        topic.partitions().stream().map(partition -> new SharePartitionId(topic.topicId(), partition)))
+                        topic.partitions().stream().map(partition -> new PartitionId(topic.topicId(), partition)))
                 .toList();
     }
 
